@@ -12,7 +12,14 @@ struct AnswerReader {
     var error: String?
     /// The text that is skipped, and why.
     var warnings: [LineWarning] = []
+    /// The part of the line that was not understood, such as a remark, a name or a sentence.
+    var otherText: String = ""
+    /// Whether the commands follow a label such as `Final answer:`.
+    var hasLabel: Bool = false
   }
+
+  /// How many lines are read without running them, which is slow for other text.
+  static let maxOutlineLines: Int = 100
 
   /// The numbers of the lines that start like a command other than `step` and `run`.
   private let linesLikeCommands: [Int]
@@ -63,7 +70,8 @@ struct AnswerReader {
     {
       return [skipped(because: "it is a heading")]
     }
-    let prose: Reading = skipped(because: "it looks like a name, a heading or a remark")
+    var prose: Reading = skipped(because: "it looks like a name, a heading or a remark")
+    prose.otherText = line.text + line.remark
     let commands: [PromptCommand] =
       (line.text.contains(";")
         ? try? PromptCommand.interpret(line.text[...], in: context)
@@ -74,7 +82,12 @@ struct AnswerReader {
         + skipping(line.remark, because: "it is a comment")
       let others: [[Submission.Action]] = Submission.Action.alternatives(
         to: actions, qualifiedBy: line.marker + " " + line.remark, in: context)
-      return ([actions] + others).map { Reading(actions: $0, warnings: warnings) }
+      let readings: [Reading] = ([actions] + others).map {
+        Reading(
+          actions: $0, warnings: warnings, otherText: line.remark,
+          hasLabel: line.marker.contains(":"))
+      }
+      return readings
         + (couldBeProse(line.text, number: written.number, commands, in: context) ? [prose] : [])
     }
 
@@ -89,15 +102,24 @@ struct AnswerReader {
     case .forbidden: return [Self.error(in: line.text, context)]
     case .display where commands.count > 1: return [Self.error(in: line.text, context)] + embedded
     case .display:
-      return [skipped(because: "it does not change the cluster")]
-        + (commands.isEmpty ? embedded : [])
+      var display: Reading = skipped(because: "it does not change the cluster")
+      // A sentence can start with `why`, and `R3` can be meant as the answer rather than `focus R3`.
+      let isCanonical: Bool =
+        (try? PromptCommand(parsing: line.text, in: context.vocabulary)) != nil
+      if commands.isEmpty ? isLong : !isCanonical && LineKind.namesReplica(line.text) {
+        display.otherText = prose.otherText
+      }
+      return [display] + (commands.isEmpty ? embedded : [])
     case .playback:
       return [skipped(because: "it has no duration; to wait, write for example `run 1s`")]
         + embedded
     case .prose where isQuoted, .doubtful where isQuoted && isLong:
-      return [skipped(because: "it is quoted text")] + embedded
+      prose.warnings = skipping(written.text, because: "it is quoted text")
+      return [prose] + embedded
     case .doubtful where !line.text.hasSuffix(":"):
-      return [Self.error(in: line.text, context)] + embedded + [prose]
+      var invalid: Reading = Self.error(in: line.text, context)
+      invalid.otherText = prose.otherText
+      return [invalid] + embedded + [prose]
     case .prose, .doubtful: return [prose] + embedded
     }
   }

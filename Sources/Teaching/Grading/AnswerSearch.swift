@@ -1,8 +1,27 @@
 internal import Language
 internal import Simulation
 
-/// Grading of written answers, in every way in which their lines can be read.
-extension Exercise {
+/// Runs a written answer in every way in which its lines can be read.
+struct AnswerSearch {
+  /// One reading of the answer, from some line to its end.
+  struct Result {
+    let grade: Grade
+    /// The position of the first line that was read.
+    let start: Int
+    fileprivate let choices: [Int]
+  }
+
+  let reader: AnswerReader
+  private(set) var results: [Result] = []
+  /// The positions of the lines whose likeliest reading, in some run, has commands.
+  private(set) var commandPositions: Set<Int> = []
+  /// The first line that has a reading which was not run, because of the limits.
+  private(set) var untriedLine: Submission.WrittenLine?
+  private let lines: [Submission.WrittenLine]
+  private let name: String
+  private let exercise: Exercise
+  private var work: Int = 0
+
   /// The most readings of one answer that are run.
   private static let maxReadings: Int = 64
   /// The most work for all readings together, in lines with a command.
@@ -32,33 +51,34 @@ extension Exercise {
     }
   }
 
-  /// One reading of the whole answer.
-  private struct WholeReading {
-    let grade: Grade
-    let choices: [Int]
-    let isAllSkipped: Bool
+  init(_ lines: [Submission.WrittenLine], named name: String, exercise: Exercise) {
+    (self.lines, self.name, self.exercise) = (lines, name, exercise)
+    reader = AnswerReader(lines)
   }
 
-  /// Returns the lowest grade of all readings, marked for review if another reading earns more.
-  func grade(_ writtenLines: [Submission.WrittenLine], named name: String) -> Grade {
-    let lines: [Submission.WrittenLine] = writtenLines.prefix(Submission.maxCommands + 1).flatMap {
-      AnswerReader.separatingDependentCommands(of: $0, in: history.world)
+  /// Adds the results of the lines from position `start` on, as if they were the whole answer.
+  mutating func runReadings(from start: Int) {
+    guard results.count < Self.maxReadings else {
+      untriedLine = untriedLine ?? lines[start]
+      return
     }
-    var work: Int = 0
-    let reader: AnswerReader = AnswerReader(lines)
-    var pending: [PartialReading] = [PartialReading(run: SubmissionRun(self))]
-    var results: [WholeReading] = []
-    var untriedLine: Submission.WrittenLine?
-    search: while var partial = pending.popLast() {
-      while partial.run.problem == nil, partial.choices.count < lines.count {
-        let line: Submission.WrittenLine = lines[partial.choices.count]
-        guard partial.choices.count < Submission.maxCommands else {
+    var pending: [PartialReading] = [PartialReading(run: SubmissionRun(exercise))]
+    if start > 0 {
+      pending[0].warnings = [
+        LineWarning(line: lines[start].number, text: "skipped the earlier lines as another attempt")
+      ]
+    }
+    while var partial = pending.popLast() {
+      while partial.run.problem == nil, start + partial.choices.count < lines.count {
+        let position: Int = start + partial.choices.count
+        let line: Submission.WrittenLine = lines[position]
+        guard position < Submission.maxCommands else {
           partial.run.stop(at: line.number, because: SubmissionRun.tooLongMessage)
           break
         }
         guard work <= Self.maxWork else {
           untriedLine = untriedLine ?? line
-          if !results.isEmpty { break search }
+          if !results.isEmpty { return }
           partial.run.stop(at: line.number, because: "the answer has too much other text")
           break
         }
@@ -67,6 +87,9 @@ extension Exercise {
         var indices: [Int] = readings.indices.filter {
           readings.count == 1 || !partial.isErrorTried || readings[$0].error == nil
         }
+        // A later attempt starts with a command.
+        if start > 0, position == start { indices.removeAll { readings[$0].actions.isEmpty } }
+        if !readings[0].actions.isEmpty { commandPositions.insert(position) }
         work += readings[0].actions.isEmpty ? Self.workForOtherText : 1
         if results.count + pending.count + indices.count > Self.maxReadings {
           (indices, untriedLine) = ([indices[0]], untriedLine ?? line)
@@ -77,15 +100,11 @@ extension Exercise {
         }
         partial.choose(indices[0], of: readings, line: line.number)
       }
-      results.append(
-        WholeReading(
-          grade: finish(partial, named: name), choices: partial.choices,
-          isAllSkipped: !partial.hasCommands && partial.run.problem == nil))
+      results.append(Result(grade: finish(partial), start: start, choices: partial.choices))
     }
-    return lowestGrade(of: results, lines: lines, untriedLine: untriedLine)
   }
 
-  private func finish(_ partial: PartialReading, named name: String) -> Grade {
+  private func finish(_ partial: PartialReading) -> Grade {
     var run: SubmissionRun = partial.run
     if !partial.hasCommands {
       run.stop(at: 1, because: "the file has no commands; expected one command on each line")
@@ -96,39 +115,18 @@ extension Exercise {
     return grade
   }
 
-  private func lowestGrade(
-    of results: [WholeReading], lines: [Submission.WrittenLine],
-    untriedLine: Submission.WrittenLine?
-  ) -> Grade {
+  /// The line whose reading decides between the lowest and the highest score, if they differ.
+  var lineThatChangesPoints: (line: Submission.WrittenLine, startsAttempt: Bool)? {
     let scores: [Int] = results.map(\.grade.points)
-    let (low, high): (Int, Int) = (scores.min() ?? 0, scores.max() ?? 0)
-    let lowest: [WholeReading] = results.filter { $0.grade.points == low }
-    // An error explains lost points. With full marks, the line was more probably a remark.
-    var grade: Grade =
-      (lowest.first { $0.grade.hasFullMarks && $0.grade.submissionError == nil } ?? lowest[0]).grade
-    if high > low {
-      // The two most similar readings with different scores differ first at the line that matters.
-      let sharedLengths: [Int] = results.filter { $0.grade.points == high }.flatMap { best in
-        lowest.map { zip($0.choices, best.choices).prefix { $0 == $1 }.count }
-      }
-      let line: Submission.WrittenLine = lines[sharedLengths.max() ?? 0]
-      grade.review = Grade.Review(
-        line: line.number, reason: "`\(line.text.excerpt)` could be a command or other text",
-        points: low, otherPoints: high)
-    } else if let untriedLine {
-      grade.review = Grade.Review(
-        line: untriedLine.number, reason: "too many lines could be commands or other text",
-        points: low, otherPoints: low == grade.maxPoints ? 0 : grade.maxPoints)
-    } else if low < grade.maxPoints, results.contains(where: \.isAllSkipped),
-      let line = lines.first(where: {
-        $0.text.split(separator: " ").count > 4
-          || (lowest[0].isAllSkipped && LineKind.namesReplica($0.text))
-      })
-    {
-      grade.review = Grade.Review(
-        line: line.number, reason: "`\(line.text.excerpt)` could be an answer in words",
-        points: low, otherPoints: grade.maxPoints)
+    guard let low = scores.min(), let high = scores.max(), low < high else { return nil }
+    let pairs: [(Result, Result)] = results.filter { $0.grade.points == high }.flatMap { best in
+      results.filter { $0.grade.points == low }.map { ($0, best) }
     }
-    return grade
+    // The two most similar readings with different scores differ first at the line that matters.
+    let differences: [Int] = pairs.filter { $0.start == $1.start }.map {
+      $0.start + zip($0.choices, $1.choices).prefix { $0 == $1 }.count
+    }
+    if let position = differences.max() { return (lines[position], false) }
+    return (lines[max(pairs[0].0.start, pairs[0].1.start)], true)
   }
 }

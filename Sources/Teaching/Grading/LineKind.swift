@@ -1,4 +1,5 @@
 internal import Language
+internal import PBFT
 internal import PromptLanguage
 internal import Simulation
 
@@ -27,6 +28,8 @@ enum LineKind: Sendable {
   /// A longer line is not taken for a mistyped command just because it names a replica.
   private static let maxWordsOfMistypedCommand: Int = 4
 
+  private static let maxWordsOfHeading: Int = 4
+
   /// Classifies a line that has no list marker; `command` is its meaning at the prompt, if any.
   init(of line: String, meaning command: PromptCommand?, in context: PromptContext) {
     let words: [String] = line.split(whereSeparator: \.isWhitespace).map(String.init)
@@ -49,9 +52,33 @@ enum LineKind: Sendable {
   /// Returns whether a text contains a replica's name, such as `R1`.
   static func namesReplica(_ text: String) -> Bool {
     // A longer word such as `r0123456` is a student number.
-    text.split { !$0.isLetter && !$0.isNumber }.contains {
+    text.split { !$0.isCased && !$0.isNumber }.contains {
       $0.count <= 3 && Vocabulary().looksLikeReplica(String($0))
     }
+  }
+
+  /// Returns whether text that is not run could tell the reader to do something.
+  ///
+  /// Instructions have too many forms to list, so this holds for everything except a name, a short
+  /// heading above the commands, and a mistyped command without words, such as `crahs R3`.
+  static func couldBeInstruction(_ text: String, precedesCommands: Bool) -> Bool {
+    let words: [Substring] = text.split(whereSeparator: \.isWhitespace).map {
+      $0.drop { !$0.isLetter && !$0.isNumber }
+    }.filter { !$0.isEmpty }
+    guard let first = words.first.map(String.init) else { return false }
+    func isOrdinary(_ word: Substring) -> Bool {
+      word.first?.isLetter == true && word.first?.isUppercase == false
+        && !word.contains(where: \.isNumber)
+    }
+    let namesNode: Bool =
+      namesReplica(text)
+      || words.contains { ClientID.names.contains(String($0.prefix(while: \.isLetter))) }
+    if precedesCommands, words.count <= maxWordsOfHeading, !namesNode { return false }
+    let startsLikeCommand: Bool =
+      CommandGuide(meaning: first) != nil || nearestWord(to: first, among: actionWords) != nil
+    return startsLikeCommand
+      ? words.dropFirst().contains(where: isOrdinary)
+      : namesNode || words.contains(where: isOrdinary)
   }
 
   /// Tells a mistyped command, such as `heel` or `Kill primry`, from a name such as `Neal Smith`.

@@ -22,6 +22,7 @@ import Testing
   @Test(arguments: [
     "heal (a remark)", "heal; run 2s", "heal - reconnects both sides", "heal.", "Reconnect",
     "<p>heal</p>", "<p><s>crash R0</s></p><ol><li>he<b>al</b>&nbsp;</li></ol>",
+    "heal\nI heal the network, so alice gets her reply.",
     "Anna\nheal\nNow R0 and R1 can talk to the others again.",
   ])
   func `a clear answer with other text gets its points`(text: String) throws {
@@ -69,6 +70,54 @@ import Testing
   {
     let grade = try Self.exercise(name).grade(text)
     #expect(!grade.hasFullMarks && grade.review?.otherPoints == grade.maxPoints, "\(grade)")
+  }
+
+  @Test(arguments: [
+    ("06", "fire R1 view-change\nsame for R2", 2), ("06", "fire R1 view-change (same for R2)", 1),
+    ("06", "fire R1 view-change\nR2 too", 2), ("06", "fire R1 view-change\n对R2也一样", 2),
+    ("07", "request alice put x 1\nagain\nagain\nagain", 2),
+    ("03", "Deliver bob's request first.", 1), ("02", "Merge the halves", 1),
+    ("09", "R3", 1), ("01", "Anna\nR3 crashed", 2),
+    ("23", "1. Crash and restart R0\n2. Crash and restart R2\n3. cut R3>*", 1),
+    ("09", "restart R0\nThat is refused, so I take the other one.", 2),
+  ])
+  func `an instruction in words is marked, whatever its form`(name: String, text: String, line: Int)
+    throws
+  {
+    let grade = try Self.exercise(name).grade(text)
+    #expect(grade.review?.line == line && grade.review?.otherPoints == grade.maxPoints, "\(grade)")
+  }
+
+  @Test(arguments: [
+    "crahs R3", "crash R9", "Дмитрий Козлов\ncrahs R3", "crash R0\nAnna Meier",
+    "anna van der berg\nHomework 3 (late)\ncrash R0", "# R3 might work too\ncrash R0",
+  ])
+  func `a wrong or mistyped command with only a name or heading is certain`(text: String) throws {
+    let grade = try Self.exercise("01").grade(text)
+    #expect(!grade.hasFullMarks && grade.review == nil, "\(grade)")
+  }
+
+  @Test(arguments: [
+    ("First attempt (wrong):\nrestart R3\nFinal answer:\nrestart R2", 4),
+    ("restart R3 - does not work\nrestart R2 - works", 2),
+    ("restart R3\nOn second thought I restart R2 instead.", 2),
+    ("Draft: restart R3\nFinal: restart R2", 2),
+    ("restart R3\nrestart R2\nOnly the second line counts.", 2),
+    ("restart R2 (no)\nrestart R1 (no)\nrestart R3 (yes)", 3),
+  ])
+  func `several attempts in one file are marked with the score of each`(text: String, line: Int)
+    throws
+  {
+    let grade = try Self.exercise("09").grade(text)
+    let review = try #require(grade.review, "\(grade)")
+    #expect(grade.points < 5 && (review.line, review.otherPoints) == (line, 5), "\(grade)")
+    #expect(review.reason.hasSuffix("could start a new attempt"))
+  }
+
+  @Test(arguments: ["restart R3\nrestart R2", "Anna Meier\n1. restart R3\n2. restart R2"])
+  func `without other text, a command beyond the limit ends the answer`(text: String) throws {
+    let grade = try Self.exercise("09").grade(text)
+    #expect(grade.hasFullMarks && grade.review == nil && grade.submissionError != nil)
   }
 
   @Test(arguments: [
@@ -181,6 +230,42 @@ import Testing
       if rightGrade.review == nil { certainCount += 1 }
     }
     #expect(certainCount > 0 || Seeds.fromEnvironment != nil)
+  }
+
+  @Test(arguments: [
+    ("01", "crash R0"), ("02", "crash R0"), ("06", "fire R1 view-change"), ("09", "restart R2"),
+    ("10", "cut R3>*"),
+  ])
+  func `generated drafts and instructions in words never change a grade silently`(
+    name: String, wrongAnswer: String
+  ) throws {
+    let exercise = try Self.exercise(name)
+    let solution = exercise.assignment.solution.map(\.text)
+    let wrongPoints = exercise.grade(wrongAnswer).points
+    let corrections = ["Final answer:", "No, that fails.", "Second Try", "scratch that", "Or:"]
+    let instructions = [
+      "same for the other one", "and R2", "Now do it to bob", "Make that node go away.", "twice",
+      "Trenne die Verbindung", "the rest is as in class",
+    ]
+    for seed in Seeds.shard(0, of: 1, seedCount: 8) {
+      var random = SplitMix64(seed)
+      func pick(_ texts: [String]) -> String {
+        texts[Int.random(in: texts.indices, using: &random)]
+      }
+      let (right, wrong) = (decorate(solution, &random), decorate([wrongAnswer], &random))
+      let withdrawn = [right, pick(corrections), wrong].joined(separator: "\n")
+      let withdrawnGrade = exercise.grade(withdrawn)
+      if withdrawnGrade.points > wrongPoints, withdrawnGrade.review == nil {
+        fail("a withdrawn answer gets \(withdrawnGrade.points) points:\n\(withdrawn)", seed)
+      }
+      let inWords = decorate(solution.dropLast(), &random) + "\n" + pick(instructions)
+      for text in [[wrong, pick(corrections), right].joined(separator: "\n"), inWords] {
+        let grade = exercise.grade(text)
+        if !grade.hasFullMarks, grade.review == nil {
+          fail("a right answer gets \(grade.points) points:\n\(text)", seed)
+        }
+      }
+    }
   }
 
   @Test func `commands in whole sentences are not taken for headings`() throws {

@@ -1,0 +1,47 @@
+internal import Language
+internal import Simulation
+
+/// Grading of written answers, whose meaning is not always certain.
+extension Exercise {
+  /// Returns the lowest grade of all readings, marked for review if another reading could earn more.
+  func grade(_ writtenLines: [Submission.WrittenLine], named name: String) -> Grade {
+    let lines: [Submission.WrittenLine] = writtenLines.prefix(Submission.maxCommands + 1).flatMap {
+      AnswerReader.separatingDependentCommands(of: $0, in: history.world)
+    }
+    var search: AnswerSearch = AnswerSearch(lines, named: name, exercise: self)
+    search.runReadings(from: 0)
+    var lineInWords: Submission.WrittenLine?
+    if search.results.contains(where: { !$0.grade.hasFullMarks || $0.grade.submissionError != nil })
+    {
+      let outline: AnswerOutline = AnswerOutline(
+        lines, commandPositions: search.commandPositions, reader: search.reader, exercise: self)
+      lineInWords = outline.lineInWords
+      for start in outline.startsOfAttempts.reversed() { search.runReadings(from: start) }
+    }
+
+    let low: Int = search.results.map(\.grade.points).min() ?? 0
+    let lowest: [Grade] = search.results.map(\.grade).filter { $0.points == low }
+    // An error explains lost points. With full marks, the line was more probably a remark.
+    var grade: Grade =
+      search.results.first {
+        $0.start == 0 && $0.grade.points == low && $0.grade.hasFullMarks
+          && $0.grade.submissionError == nil
+      }?.grade ?? lowest[0]
+    func review(_ line: Submission.WrittenLine, _ reason: String, _ points: Int) -> Grade.Review {
+      Grade.Review(line: line.number, reason: reason, points: low, otherPoints: points)
+    }
+    let high: Int = search.results.map(\.grade.points).max() ?? 0
+    if let (line, startsAttempt) = search.lineThatChangesPoints {
+      let meaning: String = startsAttempt ? "start a new attempt" : "be a command or other text"
+      grade.review = review(line, "`\(line.text.excerpt)` could \(meaning)", high)
+    } else if let line = search.untriedLine {
+      grade.review = review(
+        line, "too many lines could be commands or other text",
+        low == grade.maxPoints ? 0 : grade.maxPoints)
+    } else if low < grade.maxPoints, let line = lineInWords {
+      grade.review = review(
+        line, "`\(line.text.excerpt)` could give an instruction in words", grade.maxPoints)
+    }
+    return grade
+  }
+}
