@@ -1,4 +1,3 @@
-internal import Language
 internal import Scenarios
 internal import Simulation
 
@@ -6,40 +5,29 @@ internal import Simulation
 ///
 /// Unlike a run, which ends at the first error, this covers the lines after it too.
 struct AnswerOutline {
-  /// The first line with text that is not run but could be an instruction, like `same for R2`.
-  private(set) var lineInWords: Submission.WrittenLine?
+  /// The position of the first line that is not run but could be an instruction, like `same for R2`.
+  let firstUnreadInstruction: Int?
   /// The positions of the lines that could start a new attempt, in an answer that has more commands
   /// than the task allows.
   private(set) var startsOfAttempts: [Int] = []
 
-  /// Reads the lines in the exercise's first state.
-  ///
-  /// `commandPositions` are those of the lines that a run has read as commands in a later state.
-  init(
-    _ lines: [Submission.WrittenLine], commandPositions: Set<Int>, reader: AnswerReader,
-    exercise: Exercise
-  ) {
-    let allReadings: [[AnswerReader.Reading]] = lines.prefix(AnswerReader.maxOutlineLines).map {
-      reader.readings(of: $0, in: exercise.history.world)
-    }
+  /// Creates the outline from the readings of each line, the likeliest first.
+  init(_ allReadings: [[AnswerReader.Reading]], commandLimit: Int?) {
     let readings: [AnswerReader.Reading] = allReadings.map { $0[0] }
-    let firstCommand: Int? = readings.indices.first {
-      !readings[$0].actions.isEmpty || commandPositions.contains($0)
+    let firstCommand: Int = readings.firstIndex { !$0.actions.isEmpty } ?? 0
+    firstUnreadInstruction = readings.indices.first {
+      LineKind.couldBeInstruction(readings[$0].otherText, precedesCommands: $0 < firstCommand)
     }
-    lineInWords = readings.indices.first { index in
-      (!readings[index].actions.isEmpty || !commandPositions.contains(index))
-        && LineKind.couldBeInstruction(
-          readings[index].otherText, precedesCommands: index < firstCommand ?? 0)
-    }.map { lines[$0] }
 
     let commands: [Int] = Self.positionsOfCommands(in: allReadings)
-    guard let limit = exercise.assignment.maxCommands, commands.count > limit else { return }
+    guard let commandLimit, commands.count > commandLimit else { return }
     startsOfAttempts = zip(commands, commands.dropFirst()).filter { previous, next in
       previous < next
         && (readings[next].hasLabel || readings[previous...next].contains { !$0.otherText.isEmpty })
     }.map(\.1)
-    if startsOfAttempts.isEmpty, lineInWords != nil, commands[limit] > commands[0] {
-      startsOfAttempts = [commands[limit]]
+    if startsOfAttempts.isEmpty, firstUnreadInstruction != nil, commands[commandLimit] > commands[0]
+    {
+      startsOfAttempts = [commands[commandLimit]]
     }
   }
 
@@ -50,9 +38,15 @@ struct AnswerOutline {
       guard readings[0].actions.isEmpty else {
         return readings[0].countedCommands.map { _ in position }
       }
-      // A sentence that repeats commands of the answer explains them.
-      let commands: [Command] = readings.flatMap(\.countedCommands)
-      return commands.allSatisfy(commandsOfLines.contains) ? [] : commands.map { _ in position }
+      let sentence: String = readings[0].otherText
+      let words: [Substring] = sentence.lowercased().split { !$0.isLetter }
+      let commands: [Command] = readings.first { !$0.actions.isEmpty }?.countedCommands ?? []
+      // An explanation repeats commands of the answer, or only resembles one, as `view change` does.
+      let hasNewCommand: Bool = commands.contains {
+        !commandsOfLines.contains($0)
+          && (LineKind.namesReplica(sentence) || words.contains($0.keyword[...]))
+      }
+      return hasNewCommand ? commands.map { _ in position } : []
     }
   }
 }

@@ -18,9 +18,6 @@ struct AnswerReader {
     var hasLabel: Bool = false
   }
 
-  /// How many lines are read without running them, which is slow for other text.
-  static let maxOutlineLines: Int = 100
-
   /// The numbers of the lines that start like a command other than `step` and `run`.
   private let linesLikeCommands: [Int]
 
@@ -48,38 +45,30 @@ struct AnswerReader {
   {
     let context: PromptContext = PromptContext(world)
     let line: AnswerLine = AnswerLine(written.text, in: context)
-    func skipping(_ text: String, because reason: String) -> [LineWarning] {
-      text.isEmpty
-        ? []
-        : [LineWarning(line: written.number, text: "skipped `\(text.excerpt)`, because \(reason)")]
-    }
-    func skipped(because reason: String) -> Reading {
-      Reading(warnings: skipping(written.text, because: reason))
-    }
     guard line.text.contains(where: { $0.isLetter || $0.isNumber }),
       !TextLines.isBlankOrComment(line.text)
     else {
-      return [skipped(because: line.remark.isEmpty ? "it has no command" : "it is a comment")]
+      return [
+        written.skipped(because: line.remark.isEmpty ? "it has no command" : "it is a comment")
+      ]
     }
     if written.text.trimmed.hasPrefix("~~"), written.text.trimmed.hasSuffix("~~") {
-      return [skipped(because: "it is struck out")]
+      return [written.skipped(because: "it is struck out")]
     }
     // At the prompt, `ID=1234` would be a request.
     if line.text.contains("="),
       Self.headingFields.contains(line.text.prefix(while: \.isLetter).lowercased())
     {
-      return [skipped(because: "it is a heading")]
+      return [written.skipped(because: "it is a heading")]
     }
-    var prose: Reading = skipped(because: "it looks like a name, a heading or a remark")
-    prose.otherText = line.text + line.remark
     let commands: [PromptCommand] =
       (line.text.contains(";")
         ? try? PromptCommand.interpret(line.text[...], in: context)
         : PromptCommand.commands(meantBy: line.text, in: context)) ?? []
     if !commands.isEmpty, let actions = try? Submission.Action.actions(of: commands) {
       let warnings: [LineWarning] =
-        skipping(line.marker, because: "it is not part of the command")
-        + skipping(line.remark, because: "it is a comment")
+        written.skipping(line.marker, because: "it is not part of the command")
+        + written.skipping(line.remark, because: "it is a comment")
       let others: [[Submission.Action]] = Submission.Action.alternatives(
         to: actions, qualifiedBy: line.marker + " " + line.remark, in: context)
       let readings: [Reading] = ([actions] + others).map {
@@ -88,21 +77,38 @@ struct AnswerReader {
           hasLabel: line.marker.contains(":"))
       }
       return readings
-        + (couldBeProse(line.text, number: written.number, commands, in: context) ? [prose] : [])
+        + (couldBeProse(line.text, number: written.number, commands, in: context)
+          ? [written.skippedAsProse] : [])
     }
+    return readings(
+      ofOtherText: line, written, meaning: commands, in: context,
+      searchesSentences: searchesSentences)
+  }
 
+  /// Returns the readings of a line that is not a command that a submission can run.
+  private func readings(
+    ofOtherText line: AnswerLine, _ written: Submission.WrittenLine,
+    meaning commands: [PromptCommand],
+    in context: PromptContext, searchesSentences: Bool
+  ) -> [Reading] {
+    var prose: Reading = written.skippedAsProse
+    prose.otherText = line.text + line.remark
     let actions: [Submission.Action] =
       searchesSentences ? Submission.Action.actions(within: line.text, in: context) : []
-    let note: LineWarning = LineWarning(
-      line: written.number, text: "ran only the commands in `\(line.text.excerpt)`")
-    let embedded: [Reading] = actions.isEmpty ? [] : [Reading(actions: actions, warnings: [note])]
+    func interpreted(as actions: [Submission.Action]) -> [Reading] {
+      let commands: String = actions.map(\.text).joined(separator: "; ")
+      let note: LineWarning = LineWarning(
+        line: written.number, text: "read `\(line.text.excerpt)` as `\(commands.excerpt)`")
+      return actions.isEmpty ? [] : [Reading(actions: actions, warnings: [note])]
+    }
+    let embedded: [Reading] = interpreted(as: actions)
     let isQuoted: Bool = line.marker.contains(">")
     let isLong: Bool = line.text.split(separator: " ").count > Self.maxWordsOfQuotedCommand
     switch LineKind(of: line.text, meaning: commands.first, in: context) {
     case .forbidden: return [Self.error(in: line.text, context)]
     case .display where commands.count > 1: return [Self.error(in: line.text, context)] + embedded
     case .display:
-      var display: Reading = skipped(because: "it does not change the cluster")
+      var display: Reading = written.skipped(because: "it does not change the cluster")
       // A sentence can start with `why`, and `R3` can be meant as the answer rather than `focus R3`.
       let isCanonical: Bool =
         (try? PromptCommand(parsing: line.text, in: context.vocabulary)) != nil
@@ -111,15 +117,22 @@ struct AnswerReader {
       }
       return [display] + (commands.isEmpty ? embedded : [])
     case .playback:
-      return [skipped(because: "it has no duration; to wait, write for example `run 1s`")]
+      return [written.skipped(because: "it has no duration; to wait, write for example `run 1s`")]
         + embedded
     case .prose where isQuoted, .doubtful where isQuoted && isLong:
-      prose.warnings = skipping(written.text, because: "it is quoted text")
+      prose.warnings = written.skipping(written.text, because: "it is quoted text")
       return [prose] + embedded
     case .doubtful where !line.text.hasSuffix(":"):
       var invalid: Reading = Self.error(in: line.text, context)
       invalid.otherText = prose.otherText
-      return [invalid] + embedded + [prose]
+      // One capitalised word beside other commands, such as `Neal`, is no misspelt `heal`.
+      let isName: Bool =
+        line.text.first?.isUppercase == true && line.text.allSatisfy(\.isLetter)
+        && linesLikeCommands.contains { $0 != written.number }
+      let corrected: [Submission.Action] =
+        searchesSentences && !isName
+        ? Submission.Action.actions(correcting: line.text, in: context) : []
+      return [invalid] + interpreted(as: corrected) + embedded + [prose]
     case .prose, .doubtful: return [prose] + embedded
     }
   }
@@ -165,6 +178,22 @@ struct AnswerReader {
       return true
     }
     return isCapitalised && hasOtherCommands
+  }
+}
+
+extension Submission.WrittenLine {
+  fileprivate var skippedAsProse: AnswerReader.Reading {
+    skipped(because: "it looks like a name, a heading or a remark")
+  }
+
+  fileprivate func skipped(because reason: String) -> AnswerReader.Reading {
+    AnswerReader.Reading(warnings: skipping(text, because: reason))
+  }
+
+  /// Returns the warning for a skipped part of the line, unless that part is empty.
+  fileprivate func skipping(_ part: String, because reason: String) -> [LineWarning] {
+    part.isEmpty
+      ? [] : [LineWarning(line: number, text: "skipped `\(part.excerpt)`, because \(reason)")]
   }
 }
 

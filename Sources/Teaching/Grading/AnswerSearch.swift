@@ -1,4 +1,5 @@
 internal import Language
+internal import Scenarios
 internal import Simulation
 
 /// Runs a written answer in every way in which its lines can be read.
@@ -11,23 +12,25 @@ struct AnswerSearch {
     fileprivate let choices: [Int]
   }
 
-  let reader: AnswerReader
   private(set) var results: [Result] = []
-  /// The positions of the lines whose likeliest reading, in some run, has commands.
-  private(set) var commandPositions: Set<Int> = []
   /// The first line that has a reading which was not run, because of the limits.
   private(set) var untriedLine: Submission.WrittenLine?
   private let lines: [Submission.WrittenLine]
   private let name: String
   private let exercise: Exercise
+  private let reader: AnswerReader
+  /// The readings of each line so far, in the state in which a run first reached it.
+  private var firstReadings: [[AnswerReader.Reading]] = []
   private var work: Int = 0
 
   /// The most readings of one answer that are run.
   private static let maxReadings: Int = 64
   /// The most work for all readings together, in lines with a command.
   private static let maxWork: Int = 2 * Submission.maxCommands
-  /// The work for any other line, which is searched for commands.
+  /// The least work for any other line, which is searched for commands.
   private static let workForOtherText: Int = 10
+  /// A long line costs one unit of work for this many bytes.
+  private static let bytesPerWork: Int = 8
 
   /// An answer that has been read up to some line.
   private struct PartialReading {
@@ -82,15 +85,14 @@ struct AnswerSearch {
           partial.run.stop(at: line.number, because: "the answer has too much other text")
           break
         }
-        let readings: [AnswerReader.Reading] = reader.readings(
-          of: line, in: partial.run.history.world)
+        let readings: [AnswerReader.Reading] = readLine(at: position, in: partial.run.history.world)
         var indices: [Int] = readings.indices.filter {
           readings.count == 1 || !partial.isErrorTried || readings[$0].error == nil
         }
         // A later attempt starts with a command.
-        if start > 0, position == start { indices.removeAll { readings[$0].actions.isEmpty } }
-        if !readings[0].actions.isEmpty { commandPositions.insert(position) }
-        work += readings[0].actions.isEmpty ? Self.workForOtherText : 1
+        if start > 0, position == start, readings.contains(where: { !$0.actions.isEmpty }) {
+          indices.removeAll { readings[$0].actions.isEmpty }
+        }
         if results.count + pending.count + indices.count > Self.maxReadings {
           (indices, untriedLine) = ([indices[0]], untriedLine ?? line)
         }
@@ -102,6 +104,27 @@ struct AnswerSearch {
       }
       results.append(Result(grade: finish(partial), start: start, choices: partial.choices))
     }
+  }
+
+  /// Returns the outline of the answer, after reading the lines that no run has reached.
+  mutating func outline() -> AnswerOutline {
+    while firstReadings.count < min(lines.count, Submission.maxCommands) {
+      guard work <= Self.maxWork else {
+        untriedLine = untriedLine ?? lines[firstReadings.count]
+        break
+      }
+      _ = readLine(at: firstReadings.count, in: exercise.history.world)
+    }
+    return AnswerOutline(firstReadings, commandLimit: exercise.assignment.maxCommands)
+  }
+
+  private mutating func readLine(at position: Int, in world: World) -> [AnswerReader.Reading] {
+    let readings: [AnswerReader.Reading] = reader.readings(of: lines[position], in: world)
+    if position == firstReadings.count { firstReadings.append(readings) }
+    work +=
+      readings[0].actions.isEmpty
+      ? max(Self.workForOtherText, lines[position].text.utf8.count / Self.bytesPerWork) : 1
+    return readings
   }
 
   private func finish(_ partial: PartialReading) -> Grade {

@@ -72,7 +72,7 @@ extension Exercise {
   private func submissionKind(of lines: [Submission.WrittenLine]) -> SubmissionKind {
     let reader: AnswerReader = AnswerReader(lines)
     var hasError: Bool = false
-    for (index, line) in lines.prefix(AnswerReader.maxOutlineLines).enumerated() {
+    for (index, line) in lines.prefix(Self.maxLinesBeforeAnswer).enumerated() {
       let likeliest: AnswerReader.Reading = reader.readings(
         of: line, in: history.world, searchesSentences: false)[0]
       guard likeliest.actions.isEmpty else {
@@ -85,6 +85,9 @@ extension Exercise {
 
   /// A file with more lines before its first command is more probably a report than an answer.
   private static let maxHeadingLines: Int = 10
+
+  /// How many lines of a file are searched for a command, to tell an answer from an attachment.
+  private static let maxLinesBeforeAnswer: Int = 100
 
   /// The goals that a student could reach just by letting time pass, with their line numbers.
   ///

@@ -13,9 +13,8 @@ extension Exercise {
     var lineInWords: Submission.WrittenLine?
     if search.results.contains(where: { !$0.grade.hasFullMarks || $0.grade.submissionError != nil })
     {
-      let outline: AnswerOutline = AnswerOutline(
-        lines, commandPositions: search.commandPositions, reader: search.reader, exercise: self)
-      lineInWords = outline.lineInWords
+      let outline: AnswerOutline = search.outline()
+      lineInWords = outline.firstUnreadInstruction.map { lines[$0] }
       for start in outline.startsOfAttempts.reversed() { search.runReadings(from: start) }
     }
 
@@ -40,7 +39,8 @@ extension Exercise {
         low == grade.maxPoints ? 0 : grade.maxPoints)
     } else if low < grade.maxPoints, let line = lineInWords {
       grade.review = review(
-        line, "`\(line.text.excerpt)` could give an instruction in words", grade.maxPoints)
+        line, "`\(line.text.excerpt)` was not understood, and could change the answer",
+        grade.maxPoints)
     }
     return grade
   }

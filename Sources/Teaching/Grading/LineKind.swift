@@ -60,7 +60,7 @@ enum LineKind: Sendable {
   /// Returns whether text that is not run could tell the reader to do something.
   ///
   /// Instructions have too many forms to list, so this holds for everything except a name, a short
-  /// heading above the commands, and a mistyped command without words, such as `crahs R3`.
+  /// heading above the commands, and an invalid command without words, such as `crash R9`.
   static func couldBeInstruction(_ text: String, precedesCommands: Bool) -> Bool {
     let words: [Substring] = text.split(whereSeparator: \.isWhitespace).map {
       $0.drop { !$0.isLetter && !$0.isNumber }

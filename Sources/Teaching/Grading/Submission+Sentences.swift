@@ -3,7 +3,7 @@ internal import PBFT
 internal import PromptLanguage
 internal import Simulation
 
-/// Finding commands in the sentences and remarks of a written answer.
+/// Finding commands in the sentences, remarks and mistyped lines of a written answer.
 extension Submission.Action {
   private static let maxSentenceLength: Int = 500
   private static let maxKeywords: Int = 12
@@ -58,6 +58,9 @@ extension Submission.Action {
         + [max(0, verb - 1)..<verb + 1]
     }
     for range in candidates {
+      // After an article, as in `the new primary` or `a view change`, the words name something.
+      let previousWord: String = phrase(max(0, range.lowerBound - 1)..<range.lowerBound)
+      if ["a", "an", "the"].contains(previousWord.lowercased()) { continue }
       guard let commands = PromptCommand.commands(meantBy: phrase(range), in: context),
         case .statement(.command(let command)) = commands[0], command != .step,
         let actions = try? actions(of: commands)
@@ -65,6 +68,22 @@ extension Submission.Action {
       return actions
     }
     return []
+  }
+
+  /// Returns the commands of a line such as `crahs R3` or `cut R3>\*`, after correcting one word's
+  /// spelling or removing Markdown's escapes.
+  static func actions(correcting line: String, in context: PromptContext) -> [Self] {
+    var text: String = line.filter { $0 != "\\" }
+    do throws(LanguageError) {
+      return try actions(of: PromptCommand.interpret(text[...], in: context))
+    } catch {
+      guard let word = error.closestValidWord else { return [] }
+      let rest: Substring.UnicodeScalarView = text.unicodeScalars.dropFirst(error.column - 1)
+      text =
+        String(text.unicodeScalars.prefix(error.column - 1)) + word
+        + String(rest.drop { !$0.properties.isWhitespace })
+    }
+    return (try? actions(of: PromptCommand.commands(meantBy: text, in: context) ?? [])) ?? []
   }
 
   /// Returns the other meanings that a label or a remark could give to the actions of its line.

@@ -94,6 +94,13 @@ package struct Submission: Sendable {
 }
 
 extension Submission.Action {
+  var text: String {
+    switch self {
+    case .command(let command): command.text
+    case .steps(let count): "step \(count)"
+    }
+  }
+
   /// Returns the actions of a line's commands; throws unless each is a simulation command or `step`.
   static func actions(of commands: [PromptCommand]) throws(LanguageError) -> [Self] {
     try commands.map { command throws(LanguageError) in

@@ -121,6 +121,14 @@ struct Student: Sendable {
       }
       if submissionKind == .answer { break }
     }
+    // A web page is more often an attachment than an answer, so it is the last resort.
+    if let kind = bestCandidate?.kind, kind < .invalidAnswer,
+      let page = latestFiles.first(where: { !$0.isAuxiliary && $0.entry.isPageWithoutScript })
+    {
+      let submission: Submission = Self.readContent(of: page.entry, for: exercise)
+      let pageKind: Exercise.SubmissionKind = exercise.submissionKind(of: submission)
+      if pageKind > kind { bestCandidate = (page, submission, pageKind) }
+    }
     guard let bestCandidate else {
       let problem: String =
         hasUnreadableFolder
@@ -162,10 +170,14 @@ struct Student: Sendable {
     guard !file.isWebPage else {
       return Submission(file.path, unreadable: "this is a web page; hand in a plain text file")
     }
+    return readContent(of: file, for: exercise)
+  }
+
+  private static func readContent(of file: SubmittedFile, for exercise: Exercise) -> Submission {
     do throws(FileError) {
       return Submission(
         file.path, bytes: try file.read(atMost: Submission.maxFileBytes),
-        isHTML: file.isTypedAnswer, in: exercise.history.world
+        isHTML: file.isTypedAnswer || file.isWebPage, in: exercise.history.world
       )
     } catch { return Submission(file.path, unreadable: error.message) }
   }

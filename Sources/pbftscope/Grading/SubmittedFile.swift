@@ -178,6 +178,12 @@ extension SubmittedFile {
 
   var isWebPage: Bool { ["html", "htm"].contains(fileExtension) && !isTypedAnswer }
 
+  /// Whether this is a web page that could hold an answer, unlike one that `export` writes.
+  var isPageWithoutScript: Bool {
+    isWebPage
+      && (try? read(atMost: 1_000_000)).map { $0.firstRange(of: "<script".utf8) == nil } == true
+  }
+
   /// Whether the extension is that of a web page or of a common archive, document or image format.
   var isNonPlainText: Bool {
     isWebPage || Self.nonPlainTextExtensions.contains(fileExtension)

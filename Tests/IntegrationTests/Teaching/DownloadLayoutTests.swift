@@ -111,6 +111,15 @@ import Testing
     #expect(try grade(moodle).results == ["Ann_1=5", "Bo_2=5", "Eva_3=5"])
   }
 
+  @Test func `any other web page is read if the student has no text file with commands`() throws {
+    let (results, _, notes) = try grade([
+      "all/ann.html": "<p>heal</p>", "all/bo/a.html": "<p>heal</p>", "all/bo/b.txt": "crash R0",
+      "all/eva/a.txt": "Eva", "all/eva/b.htm": "heal<br>run 1s",
+      "all/fay.html": "<p>heal</p><script></script>",
+    ])
+    #expect(results == ["ann=5", "bo=0", "eva=5", "fay=0"], "\(notes)")
+  }
+
   @Test(arguments: [
     ("_a.txt", "heel", true), ("_a.pdf", "%PDF-1.7", true), ("_a.txt", "crash R0", false),
     (".txt", "Name: A (ann)\nSubmission Field:\nheel\nComments:", true),

@@ -16,7 +16,7 @@ import TmuxSupport
     exercise: String = "exercises/02-two-two-partition"
   ) throws -> String {
     let path = try scratch.file(submission, name)
-    return try Program.run("grade \(exercise) '\(path)' --format \(format)").output
+    return try Program.run("grade \(exercise) '\(path)' --format \(format) 2>/dev/null").output
   }
 
   private func jsonObject(_ json: String) throws -> [String: Any] {

@@ -22,7 +22,7 @@ import Testing
   @Test(arguments: [
     "heal (a remark)", "heal; run 2s", "heal - reconnects both sides", "heal.", "Reconnect",
     "<p>heal</p>", "<p><s>crash R0</s></p><ol><li>he<b>al</b>&nbsp;</li></ol>",
-    "heal\nI heal the network, so alice gets her reply.",
+    "heal\nIgnore the above", "heal\nI heal the network, so alice gets her reply.",
     "Anna\nheal\nNow R0 and R1 can talk to the others again.",
   ])
   func `a clear answer with other text gets its points`(text: String) throws {
@@ -89,10 +89,35 @@ import Testing
   }
 
   @Test(arguments: [
-    "crahs R3", "crash R9", "Дмитрий Козлов\ncrahs R3", "crash R0\nAnna Meier",
+    ("02", "heel", 1), ("02", "Heel", 1), ("01", "Дмитрий Козлов\ncrahs R3", 2),
+    ("03", "delivr REQUEST bob>R0", 1), ("06", "fire R1 view-change\nfire R2 veiw-change", 2),
+    ("10", "lose PRE-PREPARE R0>R1\ncut R3>\\*\nOnly one replica sees enough votes.", 2),
+  ])
+  func `a right answer with a typing error is marked at that line`(
+    name: String, text: String, line: Int
+  ) throws {
+    let grade = try Self.exercise(name).grade(text)
+    #expect(grade.submissionError?.line == line && !grade.hasFullMarks, "\(grade)")
+    #expect(grade.review?.line == line && grade.review?.otherPoints == grade.maxPoints, "\(grade)")
+  }
+
+  @Test(arguments: [
+    ("03", "deliver REQUEST bob>R0\nThe primary numbers requests in arrival order."),
+    ("02", "heal\nAfter a view change, the new primary executes her request."),
+    ("17", "lose PREPARE *>* v0 n1\nSeq 1 is not prepared, so the new primary fills the gap."),
+  ])
+  func `an explanation that resembles a command is no new attempt`(name: String, text: String)
+    throws
+  {
+    let grade = try Self.exercise(name).grade(text)
+    #expect(grade.hasFullMarks && grade.review == nil, "\(grade)")
+  }
+
+  @Test(arguments: [
+    "crahs R0", "crash R9", "Дмитрий Козлов\ncrash R0", "crash R0\nAnna Meier",
     "anna van der berg\nHomework 3 (late)\ncrash R0", "# R3 might work too\ncrash R0",
   ])
-  func `a wrong or mistyped command with only a name or heading is certain`(text: String) throws {
+  func `a wrong or invalid command with only a name or heading is certain`(text: String) throws {
     let grade = try Self.exercise("01").grade(text)
     #expect(!grade.hasFullMarks && grade.review == nil, "\(grade)")
   }
@@ -155,7 +180,8 @@ import Testing
       #expect(report.contains("marked for review: line 2: "), "\(report)")
       #expect(report.contains("recorded \(grade.points) points, but it could be 5"))
     }
-    let certain = GradeReport(exerciseTitle: "e", grades: [try Self.partition.get().grade("heel")])
+    let certain = GradeReport(
+      exerciseTitle: "e", grades: [try Self.partition.get().grade("crash R9")])
     #expect(!certain.text(format).contains("marked for review") && certain.reviewSummary == nil)
   }
 
