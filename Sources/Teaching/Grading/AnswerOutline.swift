@@ -7,47 +7,60 @@ internal import Simulation
 struct AnswerOutline {
   /// The position of the first line that is not run but could be an instruction, like `same for R2`.
   let firstUnreadInstruction: Int?
-  /// The positions of the lines that could start a new attempt, in an answer that has more commands
-  /// than the task allows.
+  /// The positions of the lines that could start a new attempt.
   private(set) var startsOfAttempts: [Int] = []
 
+  /// How many possible starts are tried in an answer that keeps to the task's limit.
+  private static let maxAttempts: Int = 12
+
   /// Creates the outline from the readings of each line, the likeliest first.
-  init(_ allReadings: [[AnswerReader.Reading]], commandLimit: Int?) {
+  init(_ allReadings: [[AnswerReader.Reading]], for exercise: Exercise) {
     let readings: [AnswerReader.Reading] = allReadings.map { $0[0] }
     let firstCommand: Int = readings.firstIndex { !$0.actions.isEmpty } ?? 0
     firstUnreadInstruction = readings.indices.first {
       LineKind.couldBeInstruction(readings[$0].otherText, precedesCommands: $0 < firstCommand)
     }
 
-    let commands: [Int] = Self.positionsOfCommands(in: allReadings)
-    guard let commandLimit, commands.count > commandLimit else { return }
-    startsOfAttempts = zip(commands, commands.dropFirst()).filter { previous, next in
-      previous < next
-        && (readings[next].hasLabel || readings[previous...next].contains { !$0.otherText.isEmpty })
+    // The position of the line for each command that counts towards the task's limit.
+    let commands: [Int] = allReadings.indices.flatMap { position in
+      Self.commands(in: allReadings[position]).map { _ in position }
+    }
+    let hasText: [Bool] = allReadings.map {
+      !$0[0].otherText.isEmpty || (!$0[0].actions.isEmpty && $0.contains(where: \.actions.isEmpty))
+    }
+    let startsAfterText: [Int] = zip(commands, commands.dropFirst()).filter { previous, next in
+      previous < next && (readings[next].hasLabel || hasText[previous...next].contains(true))
     }.map(\.1)
-    if startsOfAttempts.isEmpty, firstUnreadInstruction != nil, commands[commandLimit] > commands[0]
-    {
-      startsOfAttempts = [commands[commandLimit]]
+    if let limit = exercise.assignment.maxCommands, commands.count > limit {
+      startsOfAttempts = startsAfterText
+      if startsAfterText.isEmpty, firstUnreadInstruction != nil, commands[limit] > commands[0] {
+        startsOfAttempts = [commands[limit]]
+      }
+    } else {
+      // Within the limit, commands are a new attempt only if those before them solve the task.
+      startsOfAttempts = startsAfterText.suffix(Self.maxAttempts).filter { start in
+        let withSentences: [AnswerReader.Reading] = allReadings[..<start].compactMap {
+          $0.first { !$0.actions.isEmpty }
+        }
+        return [Array(readings[..<start]), withSentences].contains { earlier in
+          let lines: [Submission.Line] = earlier.flatMap(\.actions).map {
+            .init(number: 1, action: $0)
+          }
+          return exercise.grade(running: lines, named: "").hasFullMarks
+        }
+      }
     }
   }
 
-  /// Returns the position of the line for each command that counts towards the task's limit.
-  private static func positionsOfCommands(in allReadings: [[AnswerReader.Reading]]) -> [Int] {
-    let commandsOfLines: [Command] = allReadings.flatMap { $0[0].countedCommands }
-    return allReadings.enumerated().flatMap { position, readings -> [Int] in
-      guard readings[0].actions.isEmpty else {
-        return readings[0].countedCommands.map { _ in position }
-      }
-      let sentence: String = readings[0].otherText
-      let words: [Substring] = sentence.lowercased().split { !$0.isLetter }
-      let commands: [Command] = readings.first { !$0.actions.isEmpty }?.countedCommands ?? []
-      // An explanation repeats commands of the answer, or only resembles one, as `view change` does.
-      let hasNewCommand: Bool = commands.contains {
-        !commandsOfLines.contains($0)
-          && (LineKind.namesReplica(sentence) || words.contains($0.keyword[...]))
-      }
-      return hasNewCommand ? commands.map { _ in position } : []
-    }
+  /// Returns the commands of a line or of a sentence, without `step` and `run`.
+  private static func commands(in readings: [AnswerReader.Reading]) -> [Command] {
+    guard readings[0].actions.isEmpty else { return readings[0].countedCommands }
+    let sentence: String = readings[0].otherText
+    let words: [Substring] = sentence.lowercased().split { !$0.isLetter }
+    // Many explanations happen to contain another wording of a command, such as `view change`.
+    return readings.first { !$0.actions.isEmpty }?.countedCommands.filter {
+      LineKind.namesReplica(sentence) || words.contains($0.keyword[...])
+    } ?? []
   }
 }
 

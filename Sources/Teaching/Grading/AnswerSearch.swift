@@ -1,5 +1,4 @@
 internal import Language
-internal import Scenarios
 internal import Simulation
 
 /// Runs a written answer in every way in which its lines can be read.
@@ -115,7 +114,7 @@ struct AnswerSearch {
       }
       _ = readLine(at: firstReadings.count, in: exercise.history.world)
     }
-    return AnswerOutline(firstReadings, commandLimit: exercise.assignment.maxCommands)
+    return AnswerOutline(firstReadings, for: exercise)
   }
 
   private mutating func readLine(at position: Int, in world: World) -> [AnswerReader.Reading] {

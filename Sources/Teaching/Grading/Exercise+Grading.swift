@@ -32,7 +32,7 @@ extension Exercise {
     return result
   }
 
-  private func grade(running lines: [Submission.Line], named name: String) -> Grade {
+  func grade(running lines: [Submission.Line], named name: String) -> Grade {
     var run: SubmissionRun = SubmissionRun(self)
     run.play(lines)
     run.runUntilScoreIsFinal()

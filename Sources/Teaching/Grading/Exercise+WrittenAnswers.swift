@@ -10,13 +10,8 @@ extension Exercise {
     }
     var search: AnswerSearch = AnswerSearch(lines, named: name, exercise: self)
     search.runReadings(from: 0)
-    var lineInWords: Submission.WrittenLine?
-    if search.results.contains(where: { !$0.grade.hasFullMarks || $0.grade.submissionError != nil })
-    {
-      let outline: AnswerOutline = search.outline()
-      lineInWords = outline.firstUnreadInstruction.map { lines[$0] }
-      for start in outline.startsOfAttempts.reversed() { search.runReadings(from: start) }
-    }
+    let outline: AnswerOutline = search.outline()
+    for start in outline.startsOfAttempts.reversed() { search.runReadings(from: start) }
 
     let low: Int = search.results.map(\.grade.points).min() ?? 0
     let lowest: [Grade] = search.results.map(\.grade).filter { $0.points == low }
@@ -37,7 +32,7 @@ extension Exercise {
       grade.review = review(
         line, "too many lines could be commands or other text",
         low == grade.maxPoints ? 0 : grade.maxPoints)
-    } else if low < grade.maxPoints, let line = lineInWords {
+    } else if low < grade.maxPoints, let line = outline.firstUnreadInstruction.map({ lines[$0] }) {
       grade.review = review(
         line, "`\(line.text.excerpt)` was not understood, and could change the answer",
         grade.maxPoints)

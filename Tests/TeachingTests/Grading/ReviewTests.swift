@@ -139,6 +139,12 @@ import Testing
     #expect(review.reason.hasSuffix("could start a new attempt"))
   }
 
+  @Test func `a second attempt within the limit is marked if the first solves the task`() throws {
+    let grade = try Self.exercise("10").grade(
+      "lose PRE-PREPARE R0>R1\ncut R3>*\nSecond try:\ncut R3>*")
+    #expect(grade.review?.line == 4 && grade.review?.otherPoints == 5 && grade.points < 5)
+  }
+
   @Test(arguments: ["restart R3\nrestart R2", "Anna Meier\n1. restart R3\n2. restart R2"])
   func `without other text, a command beyond the limit ends the answer`(text: String) throws {
     let grade = try Self.exercise("09").grade(text)
