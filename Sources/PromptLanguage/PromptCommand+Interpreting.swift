@@ -44,6 +44,18 @@ extension PromptCommand {
     }
   }
 
+  /// Returns the commands of a line, with one misspelt word corrected if necessary.
+  package static func commands(correcting line: String, in context: PromptContext)
+    -> [PromptCommand]?
+  {
+    do throws(LanguageError) {
+      return try interpret(line[...], in: context)
+    } catch {
+      let corrected: String? = PromptInterpreter(line, in: context)?.correction(error)?.first
+      return corrected.flatMap { commands(meantBy: $0, in: context) }
+    }
+  }
+
   /// Splits a line at each `;` that is outside quotation marks and comments.
   package static func parts(of line: String) -> [Substring] {
     guard line.utf8.contains(UInt8(ascii: ";")), var parser = try? Parser(line, in: Vocabulary())

@@ -96,7 +96,7 @@ extension PromptInterpreter {
   }
 
   /// Returns the line with the error's suggested word substituted, if that makes it valid.
-  private func correction(_ error: LanguageError) -> [String]? {
+  func correction(_ error: LanguageError) -> [String]? {
     guard let suggestedWord = error.closestValidWord,
       let token = terms.first(where: { $0.token.column == error.column })?.token
     else { return nil }

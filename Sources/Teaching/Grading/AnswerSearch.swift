@@ -4,14 +4,14 @@ internal import Simulation
 /// Runs a written answer in every way in which its lines can be read.
 struct AnswerSearch {
   /// One reading of the answer, from some line to its end.
-  struct Result {
+  struct WholeReading {
     let grade: Grade
     /// The position of the first line that was read.
     let start: Int
     fileprivate let choices: [Int]
   }
 
-  private(set) var results: [Result] = []
+  private(set) var results: [WholeReading] = []
   /// The first line that has a reading which was not run, because of the limits.
   private(set) var untriedLine: Submission.WrittenLine?
   private let lines: [Submission.WrittenLine]
@@ -101,7 +101,7 @@ struct AnswerSearch {
         }
         partial.choose(indices[0], of: readings, line: line.number)
       }
-      results.append(Result(grade: finish(partial), start: start, choices: partial.choices))
+      results.append(WholeReading(grade: finish(partial), start: start, choices: partial.choices))
     }
   }
 
@@ -141,7 +141,8 @@ struct AnswerSearch {
   var lineThatChangesPoints: (line: Submission.WrittenLine, startsAttempt: Bool)? {
     let scores: [Int] = results.map(\.grade.points)
     guard let low = scores.min(), let high = scores.max(), low < high else { return nil }
-    let pairs: [(Result, Result)] = results.filter { $0.grade.points == high }.flatMap { best in
+    let pairs: [(WholeReading, WholeReading)] = results.filter { $0.grade.points == high }.flatMap {
+      best in
       results.filter { $0.grade.points == low }.map { ($0, best) }
     }
     // The two most similar readings with different scores differ first at the line that matters.

@@ -14,13 +14,11 @@ extension Exercise {
     for start in outline.startsOfAttempts.reversed() { search.runReadings(from: start) }
 
     let low: Int = search.results.map(\.grade.points).min() ?? 0
-    let lowest: [Grade] = search.results.map(\.grade).filter { $0.points == low }
+    let lowest: [AnswerSearch.WholeReading] = search.results.filter { $0.grade.points == low }
     // An error explains lost points. With full marks, the line was more probably a remark.
     var grade: Grade =
-      search.results.first {
-        $0.start == 0 && $0.grade.points == low && $0.grade.hasFullMarks
-          && $0.grade.submissionError == nil
-      }?.grade ?? lowest[0]
+      (lowest.first { $0.start == 0 && $0.grade.hasFullMarks && $0.grade.submissionError == nil }
+      ?? lowest[0]).grade
     func review(_ line: Submission.WrittenLine, _ reason: String, _ points: Int) -> Grade.Review {
       Grade.Review(line: line.number, reason: reason, points: low, otherPoints: points)
     }

@@ -73,17 +73,9 @@ extension Submission.Action {
   /// Returns the commands of a line such as `crahs R3` or `cut R3>\*`, after correcting one word's
   /// spelling or removing Markdown's escapes.
   static func actions(correcting line: String, in context: PromptContext) -> [Self] {
-    var text: String = line.filter { $0 != "\\" }
-    do throws(LanguageError) {
-      return try actions(of: PromptCommand.interpret(text[...], in: context))
-    } catch {
-      guard let word = error.closestValidWord else { return [] }
-      let rest: Substring.UnicodeScalarView = text.unicodeScalars.dropFirst(error.column - 1)
-      text =
-        String(text.unicodeScalars.prefix(error.column - 1)) + word
-        + String(rest.drop { !$0.properties.isWhitespace })
-    }
-    return (try? actions(of: PromptCommand.commands(meantBy: text, in: context) ?? [])) ?? []
+    let unescaped: String = line.filter { $0 != "\\" }
+    return (try? actions(of: PromptCommand.commands(correcting: unescaped, in: context) ?? []))
+      ?? []
   }
 
   /// Returns the other meanings that a label or a remark could give to the actions of its line.
