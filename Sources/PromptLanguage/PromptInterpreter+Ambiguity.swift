@@ -50,7 +50,7 @@ extension PromptInterpreter {
   }
 
   /// Returns whether a term is a number that counts things, like the 2 in `drop 2 commits`.
-  private func isCount(at index: Int) -> Bool {
+  func isCount(at index: Int) -> Bool {
     guard naturalNumber(terms[index].token.text) != nil, index + 1 < terms.count else {
       return false
     }
