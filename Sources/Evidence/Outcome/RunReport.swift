@@ -63,6 +63,8 @@ package struct RunReport: Sendable {
     Set(lost.filter { $0.key.kind == kind }.values.joined())
   }
 
+  mutating func forgetViolation() { stateAtViolation = nil }
+
   mutating func follow(_ name: RequestName) { requests.followed?.insert(name) }
 
   /// Adds the events of the step that led to `world`; `before` is needed only for a timeout.
@@ -223,17 +225,6 @@ extension World {
     switch node {
     case .replica(let id): isFaulty(id)
     case .client(let id): isFaulty(id)
-    }
-  }
-}
-
-extension Command {
-  /// Whether the command only makes clients send requests.
-  var isWorkload: Bool {
-    switch self {
-    case .request, .load: true
-    case .among(_, let command): command.isWorkload
-    default: false
     }
   }
 }

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// The keywords that are valid only in a saved session, after the file's `session` line.
-private let sessionOnlyKeywords = ["state", "reached", "check", "checksum", "skipped"]
+private let sessionOnlyKeywords = ["state", "reached", "check", "checksum", "skipped", "asked"]
 
 /// The maximum length of the program version in a `session` line, in bytes of UTF-8.
 private let maxVersionLength = 100
@@ -86,6 +86,7 @@ extension Parser {
       }
       return .header(header)
     }
+    if consume("asked") { return .question(try askedQuestion()) }
     if consume("reached") { return .reachedLessonStop(try stepNumber("a stop number, such as 3")) }
     if let command = try timelineCommand() { return .historyCommand(command) }
     if let next, next.kind == .word {

@@ -54,7 +54,7 @@ extension ScenarioPlayer {
           text: savedLine.entry.text.split(separator: " ").prefix(3).joined(separator: " "),
           failure: replay.verifier.lastMatchingLine == savedLine ? nil : problem))
       return
-    case .reachedLessonStop, .checksum, .header: return
+    case .question, .reachedLessonStop, .checksum, .header: return
     }
     onEvents(line, [])
     replay.history.visitSteps(addedSince: previousStepCount) { onEvents(line, $0) }

@@ -126,7 +126,21 @@ extension SessionWriter {
     cursor = Cursor(branchID: branch.id, step: firstStep)
   }
 
-  // MARK: Notes, lesson stops, breakpoints and watch expressions
+  // MARK: Questions, notes, lesson stops, breakpoints and watch expressions
+
+  mutating func writeQuestions(of index: Int, _ history: History) {
+    let (old, new) = (branches[index].questions, history.branches[index].questions)
+    if old == new { return }
+    if cursor.branchID != branches[index].id {
+      moveCursor(to: Cursor(branchID: branches[index].id, step: branches[index].endStep))
+    }
+    let unchangedCount: Int = zip(old, new).prefix(while: ==).count
+    let written: Set<AskedQuestion> = Set(old[unchangedCount...])
+    lines += new[unchangedCount...].filter { !written.contains($0) }.map {
+      Session.Entry.question($0).text
+    }
+    branches[index].questions = new
+  }
 
   mutating func writeNotes(of index: Int, _ history: History) {
     let (oldNotes, newNotes) = (branches[index].notes, history.branches[index].notes)

@@ -31,6 +31,7 @@ package struct SessionWriter: Sendable {
     var name: String
     var endStep: Int
     var notes: [Note] = []
+    var questions: [AskedQuestion] = []
   }
 
   /// A position in the timeline, given as a step and a branch's stable ID (not the branch's index).
@@ -57,8 +58,8 @@ package struct SessionWriter: Sendable {
   private var checksum: TextChecksum = TextChecksum()
   /// A header with the current program version, to be written before the next lines.
   ///
-  /// It is set when appending to a file that was saved with a different revision of the simulation
-  /// engine.
+  /// It is set when appending to a file that was saved in another format, or with another revision of
+  /// the simulation engine.
   private var pendingHeader: Session.Header?
 
   /// Creates a writer for a new session, with nothing written yet.
@@ -71,13 +72,15 @@ package struct SessionWriter: Sendable {
     program: String
   ) {
     checksum = session.checksum
-    if session.lastHeader.recordedEngineRevision != engineRevision {
+    if session.lastHeader.recordedEngineRevision != engineRevision
+      || session.lastHeader.formatVersion != Session.currentFormatVersion
+    {
       pendingHeader = Session.Header(programVersion: program, protocol: session.header.protocol)
     }
     branches = history.branches.map { branch in
       WrittenBranch(
         id: branch.id, parent: branch.parent.map { history.branches[$0].id }, name: branch.name,
-        endStep: branch.end, notes: branch.notes)
+        endStep: branch.end, notes: branch.notes, questions: branch.questions)
     }
     cursor = Self.currentCursor(history)
     breakpoints = history.breakpoints
@@ -90,7 +93,10 @@ package struct SessionWriter: Sendable {
     lines = []
     writeDeletedBranches(history)
     writeBranchNames(history)
-    for index in history.branches.indices { writeActions(of: index, history) }
+    for index in history.branches.indices {
+      writeActions(of: index, history)
+      writeQuestions(of: index, history)
+    }
     for index in history.branches.indices { writeNotes(of: index, history) }
     writeLessonStops(Self.lessonStops(reached, history))
     writeListChanges(

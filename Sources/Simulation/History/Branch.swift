@@ -15,6 +15,8 @@ public struct Branch: Sendable {
   public let forkStep: Int
   /// The notes attached to this branch's steps, in step order.
   public internal(set) var notes: [Note] = []
+  /// The questions that end on this branch, in step order.
+  package internal(set) var questions: [AskedQuestion] = []
   /// The kinds of event that occurred at each step after the fork.
   public private(set) var eventFlagsByStep: [StepMarks] = []
   /// The kinds of event that occurred in each block of `chunkSize` consecutive steps.

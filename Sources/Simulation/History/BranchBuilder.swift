@@ -9,7 +9,7 @@ package struct BranchBuilder: Sendable {
 
   private let commands: [Command]
   private let notes: [StepNote]
-  private let name: String
+  private let name: String?
   private let initialBranchCount: Int
   /// The step at which each command started.
   private var commandStartSteps: [Int] = []
@@ -38,9 +38,9 @@ package struct BranchBuilder: Sendable {
 
   /// Creates a builder that starts at a step of the current branch.
   ///
-  /// The new branch's name gets a numeric suffix if it is already in use.
+  /// The new branch's name gets a numeric suffix if it is already in use; nil keeps the default.
   package init(
-    _ commands: [Command], notes: [StepNote] = [], named name: String, from step: Int,
+    _ commands: [Command], notes: [StepNote] = [], named name: String?, from step: Int,
     of history: History
   ) {
     (self.history, initialBranchCount) = (history, history.branches.count)
@@ -65,7 +65,7 @@ package struct BranchBuilder: Sendable {
       (commandIndex, commandInProgress) = (commandIndex + 1, nil)
     }
     addNotes()
-    if hasBranched {
+    if hasBranched, let name {
       let uniqueName: String = history.branchLookup.uniqueName(name)
       try history.renameCurrentBranch(to: uniqueName)
     }
@@ -102,5 +102,21 @@ package struct BranchBuilder: Sendable {
       history.world.nextDueTime == nil
         ? .wait(from: now, to: now + Self.placeholderWaitDuration) : .step)
     history.seek(step)
+  }
+}
+
+extension History {
+  /// Returns the history on a new branch, which leaves this one at an earlier step.
+  ///
+  /// The branch begins with a wait of microseconds, of a length that no other branch has there.
+  package func forked(at step: Int, named name: String?) throws(CommandError) -> History {
+    var copy: History = self
+    for microseconds in 1...(branches.count + 1) where copy.branches.count == branches.count {
+      var builder: BranchBuilder = BranchBuilder(
+        [.run(Duration(microseconds: microseconds))], named: name, from: step, of: self)
+      _ = try builder.build(maxSteps: .max)
+      copy = builder.history
+    }
+    return copy
   }
 }

@@ -40,11 +40,13 @@ extension History {
     }
   }
 
-  /// Returns the commands of the current branch and its ancestors up to step `last`, each with its
+  /// Returns the commands of the current branch and its ancestors between two steps, each with its
   /// step.
-  package func recordedCommands(upTo last: Int) -> [(step: Int, command: Command)] {
-    var (step, commands): (Int, [(step: Int, command: Command)]) = (0, [])
-    for action in recordedActions(upTo: last) {
+  package func recordedCommands(after first: Int = 0, upTo last: Int) -> [(
+    step: Int, command: Command
+  )] {
+    var (step, commands): (Int, [(step: Int, command: Command)]) = (first, [])
+    for action in recordedActions(after: first, upTo: last) {
       if case .steps(let count) = action { step += count } else { step += 1 }
       if case .command(let command) = action { commands.append((step, command)) }
     }

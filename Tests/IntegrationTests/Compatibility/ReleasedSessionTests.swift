@@ -99,6 +99,7 @@ import Testing
 
   @Test(arguments: [
     "4009fe6/sessions/cut-heal", "4009fe6/sessions/cut", "07f9d94/sessions/vr-branches",
+    "c716de72/sessions/client-fault", "c716de72/sessions/retried-transfer",
   ])
   func `resuming an old session changes its file only by appending to it`(
     name: String
@@ -115,7 +116,7 @@ import Testing
       return try scratch.text(of: "page.pbft")
     }
     #expect(try fileTextAfterResuming("") == text)
-    #expect(try fileTextAfterResuming("heal\nrun 1s\n").hasPrefix(text + "session 2 "))
+    #expect(try fileTextAfterResuming("heal\nrun 1s\n").hasPrefix(text + "session 3 "))
     let session = try SessionReader.read(fileTextAfterResuming("crash R1\n"))
     #expect(session.report.matchesSavedRun && !session.report.lines.joined().contains("edited"))
     #expect(session.history.world.isCrashed(ReplicaID(1)))

@@ -40,9 +40,9 @@ import Testing
       let index: Int
       switch self {
       case .unsupportedVersion:
-        index = try lineIndex("session 2")
-        lines[index].replace("session 2", with: "session 3")
-        return (index + 1, "this session has format version 3; this program reads versions 1 to 2")
+        index = try lineIndex("session 3")
+        lines[index].replace("session 3", with: "session 4")
+        return (index + 1, "this session has format version 4; this program reads versions 1 to 3")
       case .unknownWord:
         index = try lineIndex("crash R1")
         lines[index] = "crsh R1"

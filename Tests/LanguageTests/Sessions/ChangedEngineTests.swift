@@ -54,6 +54,14 @@ import Testing
         "\nskipped drop STATUS R1>R2\n"))
   }
 
+  @Test func `a question stays with its commands when the replay has more steps`() throws {
+    var history = try play("world without=reconnect\ncut R1<>R2\nheal\nrun 1s\ncrash R1\n")
+    history.store(AskedQuestion("\"down\" # é", after: 3, upTo: 4, at: ReplicaID(1)))
+    let loaded = try SessionReader.read(sessionText(history, settings: "")).history
+    #expect(
+      loaded.currentQuestion == AskedQuestion("\"down\" # é", after: 5, upTo: 6, at: ReplicaID(1)))
+  }
+
   @Test
   func `a user's note stays with its event when the replay has more steps than the saved run`()
     throws

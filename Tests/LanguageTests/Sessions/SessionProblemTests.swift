@@ -34,13 +34,21 @@ import Testing
     return #expect(throws: SessionProblem.self) { try SessionReader.read(editedText, limit: limit) }
   }
 
+  @Test(arguments: [
+    "asked 6 5 R0 \"x\"", "asked 5 6 R9 \"x\"", "asked 5 6 R0 \"x\" set-up 6 5",
+    "asked 5 6 R0 \"x\" follow-up 9", "asked 5 6 R0 \"x\" setting colour",
+  ])
+  func `a damaged question is reported with its line`(text: String) throws {
+    #expect(try loadingError(replacingLine: 14, with: text)?.line == 14)
+  }
+
   @Test func `the undamaged sample session file has the expected contents and loads in full`()
     throws
   {
     let lines = try Self.sampleLines()
     #expect(
       lines[3...].map { String($0.split(separator: " ~")[0]) } == [
-        "session 2 \"0.1\" engine \(engineRevision)", "checksum", "request alice append x 1",
+        "session 3 \"0.1\" engine \(engineRevision)", "checksum", "request alice append x 1",
         "step 12", "check 13", "goto 5", "crash R2", "name crash-R2", "step 3", "check 9",
         "note \"calm\"", "checksum",
       ])
@@ -50,8 +58,8 @@ import Testing
 
   @Test(arguments: [
     (
-      4, "session 3 \"9.9\" new",
-      "line 4, column 9: this session has format version 3; this program reads versions 1 to 2. Only the scenario can be loaded, without its session"
+      4, "session 4 \"9.9\" new",
+      "line 4, column 9: this session has format version 4; this program reads versions 1 to 3. Only the scenario can be loaded, without its session"
     ),
     (
       6, "crsh R2",

@@ -167,12 +167,12 @@ struct SessionLoader: Sendable {
           && !settings.rulesOff.contains(.reconnect)
       case .second: session.header.formatVersion == 1
       default:
-        // A file can have several headers. If the last has a newer format version than the first,
+        // A file can have several headers. If the first has format 1 and the last does not,
         // the release may have appended to an older autosave file. A release with the current engine
         // needs no emulation.
         settings.emulatedRelease == nil && $0.engineRevision != engineRevision
           && (session.header.recordedEngineRevision == $0.engineRevision
-            || session.header.formatVersion < session.lastHeader.formatVersion)
+            || session.header.formatVersion == 1 && session.lastHeader.formatVersion > 1)
       }
     }
   }

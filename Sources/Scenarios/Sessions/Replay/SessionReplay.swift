@@ -116,6 +116,12 @@ struct SessionReplay: Sendable {
       guard stopNumber <= lessonStopCount else { throw .unknownLessonStop(stopNumber) }
       recordedLessonStops.append(
         SessionWriter.LessonStop(number: stopNumber, cursor: SessionWriter.currentCursor(history)))
+    case .question(let saved):
+      let steps: StepMap = replayAdapter.stepMap(of: history.branch, in: history)
+      // A question only describes steps, so one whose steps have been edited away is left out.
+      if saved.end <= history.end, steps[saved.end] <= history.end {
+        history.store(saved.mappingSteps { steps[$0] })
+      }
     case .skipped(let command):
       do throws(CommandError) { try history.skip(command) } catch { throw .commandRejected(error) }
     case .command(let savedCommand):

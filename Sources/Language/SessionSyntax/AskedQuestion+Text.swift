@@ -1,0 +1,48 @@
+internal import PBFT
+internal import Simulation
+
+extension AskedQuestion {
+  /// The question as a line of a session, such as `asked 1 2 R0 "crash R0" answered`.
+  var text: String {
+    var parts: [String] = ["asked \(start) \(end) \(replica) \(quoted(words))"]
+    if followUpStart != start { parts.append("follow-up \(followUpStart)") }
+    parts += setUp.map { "set-up \($0.lowerBound) \($0.upperBound)" }
+    if let client { parts.append("client \(client)") }
+    parts += settings.map { "setting \($0)" }
+    if opensSession { parts.append("opens") }
+    if isTakenBackWhole { parts.append("whole") }
+    if isAnswered { parts.append("answered") }
+    return parts.joined(separator: " ")
+  }
+}
+
+extension Parser {
+  /// Parses the arguments of an `asked` line.
+  mutating func askedQuestion() throws(LanguageError) -> AskedQuestion {
+    let start: Int = try stepNumber()
+    let end: Int = try expectNumber(as: "a later step", "\(start) or more", in: start...Int.max)
+    let replica: ReplicaID = try replica()
+    let words: String = try text(
+      "the question in quotation marks", maxBytes: AskedQuestion.maxTextLength)
+    var question: AskedQuestion = AskedQuestion(words, after: start, upTo: end, at: replica)
+    if consume("follow-up") { question.followUpStart = try questionStep(in: start...end) }
+    while consume("set-up") {
+      let first: Int = try questionStep(in: start...end)
+      question.setUp.append(first...(try questionStep(in: first...end)))
+    }
+    if consume("client") { question.client = try client() }
+    while consume("setting") {
+      question.settings.append(
+        try expectWord(as: "a setting", "a setting such as batch") { Setting(named: $0)?.keyword })
+    }
+    question.opensSession = consume("opens")
+    question.isTakenBackWhole = consume("whole")
+    question.isAnswered = consume("answered")
+    return question
+  }
+
+  private mutating func questionStep(in steps: ClosedRange<Int>) throws(LanguageError) -> Int {
+    try expectNumber(
+      as: "a step of the question", "\(steps.lowerBound) to \(steps.upperBound)", in: steps)
+  }
+}

@@ -1,0 +1,57 @@
+package import PBFT
+
+/// A "what if" that the user has asked with keys, from the menu or at the prompt.
+///
+/// Its commands are those of its steps in the history. A follow-up is stored as a longer copy, so a
+/// branch that forks before the follow-up keeps the question as it was.
+package struct AskedQuestion: Hashable, Sendable {
+  /// The maximum length of `words`, in UTF-8 bytes.
+  package static let maxTextLength: Int = 1_000
+  static let separator: String = "; "
+
+  /// The question as it is shown; empty if the user has only sent requests.
+  package var words: String
+  /// The step before its first command.
+  package var start: Int
+  /// The step before the follow-up to its latest outcome, or else `start`.
+  package var followUpStart: Int
+  package var end: Int
+  /// The steps that only create the situation in which the question matters.
+  package var setUp: [ClosedRange<Int>] = []
+  /// The replica that was selected when it was asked.
+  package var replica: ReplicaID
+  package var client: ClientID?
+  /// The keywords of the settings that it asks about.
+  package var settings: [String] = []
+  /// Whether a new cluster or a demo was opened for it.
+  package var opensSession: Bool = false
+  /// Whether its outcome has been asked for.
+  package var isAnswered: Bool = false
+  /// False while it is only a series of faults, which are taken back one by one.
+  package var isTakenBackWhole: Bool = false
+
+  package init(_ words: String, after start: Int, upTo end: Int, at replica: ReplicaID) {
+    (self.words, self.replica) = (words, replica)
+    (self.start, followUpStart, self.end) = (start, start, end)
+  }
+
+  /// Returns the question with each step number translated; the order of the steps must be kept.
+  package func mappingSteps(_ translate: (Int) -> Int) -> AskedQuestion {
+    var copy: AskedQuestion = self
+    (copy.start, copy.followUpStart) = (translate(start), translate(followUpStart))
+    copy.end = translate(end)
+    copy.setUp = setUp.map { translate($0.lowerBound)...translate($0.upperBound) }
+    return copy
+  }
+
+  /// Returns this question, extended by later commands.
+  func followed(by next: AskedQuestion) -> AskedQuestion {
+    var copy: AskedQuestion = self
+    if isAnswered { copy.followUpStart = next.start }
+    copy.words = [words, next.words].filter { !$0.isEmpty }.joined(separator: Self.separator)
+    (copy.end, copy.client, copy.isAnswered) = (next.end, next.client ?? client, false)
+    copy.setUp += next.setUp
+    copy.isTakenBackWhole = isTakenBackWhole || next.isTakenBackWhole
+    return copy
+  }
+}

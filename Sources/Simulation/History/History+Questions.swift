@@ -1,0 +1,81 @@
+internal import PBFT
+
+/// Records and finds the user's questions.
+extension History {
+  /// The last question on this branch that began before the current step.
+  package var latestQuestion: AskedQuestion? {
+    lastQuestion { $0.followUpStart < step || $0.opensSession && $0.followUpStart == 0 }
+  }
+
+  /// The latest question, unless a lesson, a search or a replay has given a command since.
+  package var currentQuestion: AskedQuestion? {
+    latestQuestion.flatMap { recordedCommands(after: $0.end, upTo: step).isEmpty ? $0 : nil }
+  }
+
+  /// Returns a question's own commands, and those of its set-up.
+  package func commands(of question: AskedQuestion) -> (own: [Command], setUp: [Command]) {
+    recordedCommands(after: question.start, upTo: question.end).reduce(into: ([], [])) {
+      lists, entry in
+      if question.setUp.contains(where: { $0.contains(entry.step) }) {
+        lists.setUp.append(entry.command)
+      } else {
+        lists.own.append(entry.command)
+      }
+    }
+  }
+
+  /// Records commands that have just been given, as a question or as a follow-up of the last one.
+  ///
+  /// Requests and repairs are follow-ups. Anything else is one only if no event has run since the
+  /// question was asked. A question from before `firstStep` gets no follow-up.
+  package mutating func ask(_ next: AskedQuestion, isRequestOrRepair: Bool, since firstStep: Int) {
+    guard next.end > next.start, lastQuestion(where: { $0.end <= next.end })?.end != next.end else {
+      return
+    }
+    guard let last = lastQuestion(where: { $0.end <= next.start }), last.start >= firstStep,
+      !last.words.isEmpty, recordedCommands(after: last.end, upTo: next.start).isEmpty
+    else { return store(next) }
+    let isSimultaneous: Bool =
+      !last.isAnswered && !last.opensSession
+      && (last.start..<next.start).allSatisfy { step in
+        recordedAction(after: step)?.isCommand == true
+          || last.setUp.contains { $0.contains(step + 1) }
+      }
+    store(isRequestOrRepair || isSimultaneous ? last.followed(by: next) : next)
+  }
+
+  /// Stores a question of the current branch, in place of any that ends at the same step.
+  package mutating func store(_ question: AskedQuestion) {
+    var question: AskedQuestion = question
+    let maxScalars: Int = AskedQuestion.maxTextLength / 4
+    if question.words.unicodeScalars.count > maxScalars {
+      question.words = String(question.words.unicodeScalars.prefix(maxScalars - 3)) + "..."
+    }
+    let owner: Int = indexOfBranch(storing: question.end)
+    let first: Int = branches[owner].questions.partitionPoint { $0.end >= question.end }
+    let last: Int = branches[owner].questions.partitionPoint { $0.end > question.end }
+    branches[owner].questions.replaceSubrange(first..<last, with: [question])
+  }
+
+  /// Returns the words that a branch has added to a question, without those from before its fork.
+  package func words(of question: AskedQuestion, addedOn index: Int) -> String {
+    let forkStep: Int = branches[index].forkStep
+    guard question.start < forkStep,
+      let shared = lastQuestion(
+        on: index, where: { $0.end <= forkStep && $0.start == question.start })
+    else { return question.words }
+    return String(question.words.dropFirst(shared.words.count + AskedQuestion.separator.count))
+  }
+
+  private func lastQuestion(on index: Int? = nil, where isMatch: (AskedQuestion) -> Bool)
+    -> AskedQuestion?
+  {
+    for segment in path(of: index ?? branch).reversed() {
+      let match: AskedQuestion? = branches[segment.branch].questions.last {
+        $0.end <= segment.lastStep && isMatch($0)
+      }
+      if let match { return match }
+    }
+    return nil
+  }
+}
