@@ -240,7 +240,7 @@ let package = Package(
       name: "ProgramTests",
       dependencies: [
         "PBFT", "Simulation", "Language", "Scenarios", "Cells", "Screens", "Terminal",
-        "TmuxSupport", "pbftscope",
+        "TmuxSupport", "pbftscope", argumentParser,
       ],
       swiftSettings: tests),
     .testTarget(

@@ -39,7 +39,7 @@ extension ProgramInTerminal {
       #expect(timelineScreen.contains("main") && timelineScreen.contains("crash-R1"))
       try runningProgram.type("v")
       let comparisonScreen = try await runningProgram.waitUntilScreenMatches()
-      #expect(comparisonScreen.contains("crash-R1 and main, which split after step \(forkStep)"))
+      #expect(comparisonScreen.contains("crash R1 and main, which split after step \(forkStep)"))
       #expect(comparisonScreen.contains("≠"))
       try runningProgram.type("vC")
       for _ in 0..<3 { try runningProgram.type("h") }
@@ -56,7 +56,7 @@ extension ProgramInTerminal {
       let history = resumedProgram.model.history
       for frame in [screenBeforeKill, screen] {
         #expect(frame.contains(history.world.stateHash.short))
-        #expect(frame.contains(" crash-R1 step \(history.step)/\(history.end) "))
+        #expect(frame.contains(" crash R1 step \(history.step)/\(history.end) "))
       }
       #expect(history.step == history.end - 3)
       // Loading the autosave journal or the saved file must give the same history as the one on

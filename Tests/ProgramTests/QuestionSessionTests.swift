@@ -10,7 +10,7 @@ extension ProgramInTerminal {
       try terminal.type("3cb7\r")
       try await terminal.waitForText("faulty 0/2")
       try terminal.type("bno commit\r")
-      try await terminal.waitForText("the end of the rule's demo")
+      try await terminal.waitForText("the start of the rule's demo")
       try terminal.type("O")
       try await terminal.waitForText("Agreement is violated")
       try terminal.type("U")

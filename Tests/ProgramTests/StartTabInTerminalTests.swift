@@ -76,7 +76,8 @@ extension ProgramInTerminal {
       }
       #expect(
         summaries.sorted() == [
-          "- n=7 stops 0", "The normal case, from request to checkpoint n=4 stops 0",
+          "- n=7 stops 0", "- n=7 stops 0",
+          "The normal case, from request to checkpoint n=4 stops 0",
           "The normal case, from request to checkpoint n=4 stops 1",
           "The primary crashes between PREPARE and COMMIT n=4 stops 0 crashed",
         ])

@@ -3,17 +3,16 @@ internal import Simulation
 
 /// Repeats a run's requests at their original times, without any other command.
 struct FaultFreeRun: Sendable {
-  private var world: World
-  private var workload: ArraySlice<(time: Instant, command: Command)>
+  private var run: RepeatedRun
   private var requests: RequestTimes
   private let deadline: Instant
 
   init(
-    from start: World, workload: [(time: Instant, command: Command)],
+    from start: World, workload: [RepeatedRun.TimedCommand],
     measuring names: [RequestName],
     until deadline: Instant
   ) {
-    (world, self.workload, self.deadline) = (start, workload[...], deadline)
+    (run, self.deadline) = (RepeatedRun(workload, from: start), deadline)
     requests = RequestTimes(following: Set(names))
   }
 
@@ -23,16 +22,9 @@ struct FaultFreeRun: Sendable {
   /// Runs at most this many events, and returns whether the run is over.
   mutating func advance(events: Int) -> Bool {
     for _ in 0..<events {
-      var command: Command = .step
-      let due: Instant? = world.nextEvent?.due
-      if let next = workload.first, due.map({ next.time < $0 }) ?? true {
-        world.wait(until: next.time)
-        command = workload.removeFirst().command
-      } else if due == nil {
-        return true
-      }
-      for event in (try? world.perform(command)) ?? [] { requests.add(event) }
-      if requests.isComplete || world.now > deadline { return true }
+      guard let events = run.step() else { return true }
+      for event in events { requests.add(event) }
+      if requests.isComplete || run.world.now > deadline { return true }
     }
     return false
   }

@@ -19,7 +19,14 @@ package struct Outcome: Sendable {
   package let diagnosis: Diagnosis?
   /// The slowest request in the same run without faults; nil if there is nothing to compare.
   package internal(set) var withoutFaults: RequestTimes.Cost?
+  /// The same commands under default settings, if the question is about a setting.
+  package internal(set) var comparison: SettingComparison?
   package let overlap: QuorumOverlap?
+
+  /// A violation from before the question, which the run has gone on from.
+  package var earlierViolation: Violation? {
+    if case .violated = ending { nil } else { world.gravestViolation }
+  }
 
   /// The running, correct replicas that lack a request which another has executed.
   package var laggingReplicas: [ReplicaID] {

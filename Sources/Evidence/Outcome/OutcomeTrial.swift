@@ -10,6 +10,7 @@ package struct OutcomeTrial: Sendable {
     case running
     case diagnosing(Diagnosis, Outcome.Ending)
     case comparing(FaultFreeRun, Outcome)
+    case comparingSettings(Outcome)
     case finished(Outcome)
   }
 
@@ -18,14 +19,18 @@ package struct OutcomeTrial: Sendable {
 
   private let history: History
   private let findsRemedies: Bool
+  private let question: AskedQuestion?
+  private let defaults: Configuration?
   private let start: World
   private let latestStart: Int
   private var stage: Stage = .running
   private var world: World
   private var report: RunReport
   private var votes: VoteLog = VoteLog()
-  private var workload: [(time: Instant, command: Command)] = []
-  private var hasFaults: Bool = false
+  private var commands: [RepeatedRun.TimedCommand] = []
+  private var questionEnd: Instant = .start
+  /// The gravest violation from before the question, which does not end the run.
+  private var earlierViolation: Violation?
   /// Under continuous load, the requests that were pending; nil while there are none.
   private var pending: Set<RequestName>?
   /// Whether the report is yet to start, with the first of those requests.
@@ -38,10 +43,17 @@ package struct OutcomeTrial: Sendable {
   private var fallback: (world: World, report: RunReport)?
   private let violationCount: Int
 
-  /// Everything after `questionStep` belongs to the outcome, even if the cluster was at rest since.
-  package init(_ history: History, after questionStep: Int? = nil, findsRemedies: Bool = true) {
+  /// Everything since the question's latest follow-up belongs to the outcome, even if the cluster
+  /// was at rest meanwhile.
+  package init(
+    _ history: History, answering question: AskedQuestion? = nil,
+    comparingWith defaults: Configuration? = nil, findsRemedies: Bool = true
+  ) {
     (self.history, self.findsRemedies) = (history, findsRemedies)
-    latestStart = questionStep ?? history.step
+    (self.question, self.defaults) = (question, defaults)
+    var first: Int = question?.followUpStart ?? history.step
+    while history.recordedAction(after: first - 1)?.isCommand == true { first -= 1 }
+    latestStart = first
     world = history.world(at: 0)
     world.useSignatureScheme(.ideal)
     (start, report) = (world, RunReport(from: world, following: nil))
@@ -79,6 +91,9 @@ package struct OutcomeTrial: Sendable {
       let isOver: Bool = run.advance(events: events)
       outcome.withoutFaults = run.cost
       stage = isOver ? .finished(outcome) : .comparing(run, outcome)
+    case .comparingSettings(var outcome):
+      let isOver: Bool = outcome.comparison?.advance(events: events) ?? true
+      stage = isOver ? .finished(outcome) : .comparingSettings(outcome)
     case .finished(let outcome): return outcome
     }
     return nil
@@ -93,11 +108,8 @@ package struct OutcomeTrial: Sendable {
     if world.step >= history.step, let ending = ending(beforeCommand: isCommand, next) {
       return ending
     }
-    if isCommand, pending == nil, world.step <= latestStart, world.violations.isEmpty,
-      history.recordedAction(after: world.step - 1)?.isCommand != true, world.isAtRest
-    {
-      report = RunReport(from: world, following: nil)
-    }
+    if world.step == question?.followUpStart { earlierViolation = world.gravestViolation }
+    if isCommand, startsReport { report = RunReport(from: world, following: nil) }
     var before: World? = awaitsRequest ? world : nil
     if case .alarm(let timer) = next, timer.name == .viewChange { before = world }
     let (events, findingCount): ([TraceEvent], Int) = (
@@ -105,15 +117,25 @@ package struct OutcomeTrial: Sendable {
     )
     if awaitsRequest, let before { startReport(ifRequestIn: events, before) }
     if awaitsNextRequest, world.step > history.step { followNextRequest(in: events) }
-    if case .command(let command) = action {
-      if command.isWorkload { workload.append((world.now, command)) } else { hasFaults = true }
-    }
+    if case .command(let command) = action { commands.append((world.now, command)) }
+    if isCommand || world.step == question?.end { questionEnd = world.now }
     votes.add(events, under: world.settings)
     report.add(events, in: world, before: before)
     if world.step >= history.step {
       updateFallback(hasNewFinding: report.findings.count > findingCount)
     }
     return nil
+  }
+
+  /// Whether what came before the next command is over, and so no part of the outcome.
+  private var startsReport: Bool {
+    guard pending == nil, world.step <= latestStart,
+      history.recordedAction(after: world.step - 1)?.isCommand != true
+    else { return false }
+    guard question != nil, world.step == latestStart else {
+      return world.violations.isEmpty && world.isAtRest
+    }
+    return world.pendingRequests.isEmpty && !world.clusterView.isChanging
   }
 
   private mutating func startReport(ifRequestIn events: [TraceEvent], _ before: World) {
@@ -140,7 +162,7 @@ package struct OutcomeTrial: Sendable {
   private mutating func updateFallback(hasNewFinding: Bool) {
     if hasNewViolation {
       if fallback?.world.gravestViolation != world.gravestViolation { fallback = (world, report) }
-    } else if !isAnswered {
+    } else if !isAnswered || world.step < question?.end ?? 0 {
       fallback = nil
     } else if fallback == nil || hasNewFinding || report.lastAdvance.step == world.step {
       fallback = (world, report)
@@ -155,7 +177,10 @@ package struct OutcomeTrial: Sendable {
   private mutating func ending(beforeCommand: Bool, _ next: PendingEvent?) -> Outcome.Ending? {
     // A command that was recorded for this instant belongs to the question.
     if beforeCommand, world.now == history.world.now { return nil }
-    if let fork = world.gravestViolation, fork.invariant == .agreement { return .violated(fork) }
+    if let fork = world.gravestViolation, fork.invariant == .agreement, fork != earlierViolation {
+      return .violated(fork)
+    }
+    guard world.step >= question?.end ?? 0 else { return nil }
     if isAnswered, hasSettled {
       if !hasNewViolation { fallback = nil }
       return .settled
@@ -187,7 +212,10 @@ package struct OutcomeTrial: Sendable {
 
   private mutating func end(with ending: Outcome.Ending) {
     if let fallback { (world, report) = fallback }
-    if let violation = world.gravestViolation { return conclude(.violated(violation), nil) }
+    if let violation = world.gravestViolation, violation != earlierViolation {
+      return conclude(.violated(violation), nil)
+    }
+    report.forgetViolation()
     var goal: WaitGoal? = report.requests.waiting.first.map(WaitGoal.result)
     for id in world.correctReplicas
     where goal == nil && world.lastExecuted(of: id) < report.lastSequence {
@@ -198,10 +226,19 @@ package struct OutcomeTrial: Sendable {
   }
 
   private mutating func conclude(_ ending: Outcome.Ending, _ diagnosis: Diagnosis?) {
-    let outcome: Outcome = Outcome(
+    var outcome: Outcome = Outcome(
       ending: ending, world: world, report: report, diagnosis: diagnosis, overlap: overlap)
+    if let defaults, world.violations.isEmpty, world.loadInterval == nil {
+      outcome.comparison = SettingComparison(
+        commands, from: start, defaults: defaults,
+        endingIn: questionEnd...max(questionEnd, world.now))
+      return stage = .comparingSettings(outcome)
+    }
+    let workload: [RepeatedRun.TimedCommand] = commands.filter(\.command.isWorkload)
     let names: [RequestName] = report.requests.answered.map(\.name)
-    guard hasFaults, ending == .settled, !names.isEmpty else { return stage = .finished(outcome) }
+    guard workload.count < commands.count, ending == .settled, !names.isEmpty else {
+      return stage = .finished(outcome)
+    }
     stage = .comparing(
       FaultFreeRun(
         from: start, workload: workload, measuring: names, until: world.now + Self.stallTime),

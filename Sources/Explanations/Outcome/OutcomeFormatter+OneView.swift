@@ -25,6 +25,11 @@ extension OutcomeFormatter {
       }
     guard clauses.isEmpty else { return clauses }
     let idleFaults: [String] = world.networkFaults.map { "`\($0.command.text)`" }
+    if idleFaults.isEmpty, order == nil,
+      outcome.comparison?.withDefaults.world.cluster == world.cluster
+    {
+      return []
+    }
     return [
       idleFaults.isEmpty
         ? order ?? clusterSize : "nothing is lost or late, in spite of \(idleFaults.joinedAsList())"

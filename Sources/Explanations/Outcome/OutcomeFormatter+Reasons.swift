@@ -8,9 +8,19 @@ extension OutcomeFormatter {
   var reasons: [String] {
     switch outcome.ending {
     case .violated: reasonsForViolation
-    case .stalled: reasonsForStall
+    case .stalled: earlierViolation + reasonsForStall
+    // The protocol's safeguards explain nothing once it has failed.
+    case .settled where outcome.earlierViolation != nil: earlierViolation
     case .settled: startedViews.isEmpty ? reasonsInOneView : reasonsForViewChange
     }
+  }
+
+  private var earlierViolation: [String] {
+    guard let violation = outcome.earlierViolation else { return [] }
+    let start: String =
+      violation.invariant == .agreement
+      ? "the earlier fork remains; " : "the earlier violation remains; the invariant "
+    return [start + formatter.sentence(violation)]
   }
 
   private var reasonsForViolation: [String] {

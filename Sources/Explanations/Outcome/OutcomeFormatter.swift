@@ -34,7 +34,8 @@ package final class OutcomeFormatter {
     case .stalled(let duration):
       let clients: [Principal] = report.requests.waiting.map { .client($0.client) }
       let count: Int = report.requests.answered.count
-      return "safe, but " + (count == 0 ? "" : "after \(pluralised(count, "result")) ")
+      return (outcome.earlierViolation == nil ? "safe, but " : "")
+        + (count == 0 ? "" : "after \(pluralised(count, "result")) ")
         + "\(clause(clients, "are", "is")) left waiting, and "
         + (duration.map { "no request advances for \($0.microseconds / 1_000_000) s" }
           ?? "no event is pending")
@@ -64,6 +65,7 @@ package final class OutcomeFormatter {
   }
 
   private var consequences: [String] {
+    if let comparison = outcome.comparison { return leftBehind + [clause(comparison)] }
     switch outcome.ending {
     case .violated: return []
     case .stalled:
@@ -89,15 +91,19 @@ package final class OutcomeFormatter {
       ? "while the slowest waits" : leftBehind.isEmpty ? "meanwhile" : "while the client waits"
     let messages: String = "\(actual.messageCount) messages are sent \(period)"
     guard let normal = outcome.withoutFaults else { return [messages] }
-    // The two runs draw different latencies, so a difference within their spread says nothing.
-    let spread: Int =
-      world.configuration.mostLatency.microseconds - world.configuration.leastLatency.microseconds
-    let isSimilar: Bool =
-      abs(actual.latency.microseconds - normal.latency.microseconds) <= 3 * spread / 2
+    let isSimilar: Bool = isWithinLatencySpread(
+      actual.latency.microseconds - normal.latency.microseconds)
     let count: String =
       normal.messageCount == actual.messageCount ? "as many" : "\(normal.messageCount)"
     let time: String = isSimilar ? "about the same time" : seconds(normal.latency)
     return [messages, "without faults it would be \(count), in \(time)"]
+  }
+
+  /// Two runs draw different latencies, so a difference within their spread says nothing.
+  func isWithinLatencySpread(_ microseconds: Int) -> Bool {
+    let spread: Int =
+      world.configuration.mostLatency.microseconds - world.configuration.leastLatency.microseconds
+    return abs(microseconds) <= 3 * spread / 2
   }
 
   var startedViews: [View] {

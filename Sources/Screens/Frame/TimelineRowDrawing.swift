@@ -18,10 +18,12 @@ struct TimelineRowDrawing: ClickableDrawing {
     // Pad the step number to a fixed width, so that the bar does not shift as the step changes.
     let endStepText = "\(history.end)"
     let stepCounter = "\(history.step)".rightAligned(endStepText.columns) + "/\(endStepText)"
-    let name = history.branches[history.branch].name
+    let name = scene.title(ofBranch: history.branch)
     // To leave room for the bar, truncate a long branch name, and write `s` instead of `seed`
     // before a long seed.
-    let nameWidth = max(min(18, region.columns / 6), 6)
+    let nameWidth =
+      name == history.branches[history.branch].name
+      ? max(min(18, region.columns / 6), 6) : min(40, region.columns / 3)
     let shortName = name.truncated(toColumns: nameWidth, ellipsis: text(glyphs.ellipsis))
     let stepPrefix = region.columns >= 76 ? "step " : ""
     let seed = "\(world.configuration.seed)"

@@ -57,7 +57,7 @@ enum DeferredAction {
   /// Performs all of the commands or none, and closes the window if they succeed.
   case applyAndClose([Command])
   /// Does the same for a choice in the What if menu.
-  case ask([Command], explanation: String?)
+  case ask(PlannedQuestion)
   case historyCommand(TimeCommand)
   case beginLongRunningCommand(PendingWork)
   case search(SearchCommand), recordNearestMiss(Attack)
@@ -107,7 +107,7 @@ extension Model {
     case .action(let action): return perform(action)
     case .command(let command): performCommand(command)
     case .applyAndClose(let commands): if performCommands(commands) { overlay = nil }
-    case .ask(let commands, let explanation): ask(commands, explanation: explanation)
+    case .ask(let question): ask(question)
     case .historyCommand(let command): performHistoryCommand(command)
     case .beginLongRunningCommand(let pendingWork): begin(pendingWork)
     case .search(let command): beginSearch(command)

@@ -36,7 +36,11 @@ extension Model {
       lesson == nil
         && history.eventFlags(in: 0...history.step, along: history.path(of: history.branch))
           .contains(.fault)
-        || playback.sessionSetUp != nil || currentQuestion != nil
+        || playback.hasEarlierSession
+        || history.latestQuestion.map {
+          !$0.opensSession && $0.start >= stepOfLatestStop
+            && ($0.isTakenBackWhole || !$0.words.isEmpty)
+        } == true
     case .outcome: !isBeforeLessonsFirstStep
     case .down: !scene.inFlight.isEmpty
     case .compareBranches where history.branches.count == 1: false

@@ -26,7 +26,7 @@ package struct SearchFilter: Hashable, Sendable {
     }
     guard
       character.isLetter || character.isNumber
-        || !isEmpty && (acceptsSentences ? " -.,+=?'’()/%" : " -.").contains(character)
+        || !isEmpty && (acceptsSentences ? " -.,+=?'’()/%<>*|;#&_!→\"" : " -.").contains(character)
     else { return nil }
     if text.count < maxLength { filter.editor.insert(character) }
     return filter

@@ -251,8 +251,8 @@ extension Model {
     let hasUserChanges: Bool =
       addedActions != [.steps(1)] && addedActions != [.wait(BranchBuilder.placeholderWaitDuration)]
     notice = Notice(
-      "the lesson continues on branch \(history.branches[history.branch].name)"
-        + (hasUserChanges ? "; your changes are on \(history.branches[branch].name)" : "")
+      "the lesson continues on a new branch"
+        + (hasUserChanges ? "; your changes are on \(nameAndTitle(ofBranch: branch))" : "")
         + " (\(otherBranchesHint))")
   }
 

@@ -43,7 +43,7 @@ extension Model {
     if history.branches.count > work.initialBranchCount {
       text += " (on a new branch, keeping the old one; \(otherBranchesHint))"
     } else if work.startedInPast, history.stepCount == work.initialStepCount {
-      text += " (already on branch \(history.branches[history.branch].name))"
+      text += " (already on branch \(nameAndTitle(ofBranch: history.branch)))"
     }
     notice = Notice(text + (explanation.map { ": \($0)" } ?? ""))
     reportBreakpoint()
@@ -51,8 +51,8 @@ extension Model {
 
   // MARK: Requests
 
-  /// Sends a new request from the selected client, or else from the least busy one.
-  mutating func sendNewRequest() {
+  /// Sends a new request from this client, the selected one, the one in question or the least busy.
+  mutating func sendNewRequest(from sender: ClientID? = nil) {
     let clients = world.clients
     guard let first = clients.first else { return }
     let client =
@@ -60,7 +60,8 @@ extension Model {
         (lhs.queue.count, lhs.outstandingRequest == nil ? 0 : 1, lhs.lastTimestamp.number)
           < (rhs.queue.count, rhs.outstandingRequest == nil ? 0 : 1, rhs.lastTimestamp.number)
       } ?? first
-    performCommands(world.newRequests(of: [cursor.client ?? client.id]))
+    performCommands(
+      world.newRequests(of: [sender ?? cursor.client ?? clientInQuestion ?? client.id]))
   }
 
   /// Starts or stops sending client requests automatically every 300 ms.
@@ -70,6 +71,11 @@ extension Model {
 }
 
 extension World {
+  /// The clients that wait for no result, without the administrator.
+  var idleClients: [ClientID] {
+    clients.filter { $0.outstandingRequest == nil && !$0.id.isAdministrator }.map(\.id)
+  }
+
   /// Returns one request command per sender.
   ///
   /// Each request appends its serial number to the key `x`. For example, the third request of the

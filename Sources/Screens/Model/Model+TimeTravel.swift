@@ -16,6 +16,10 @@ extension Model {
 
   /// Shows the result of a command that navigates or annotates the history.
   mutating func reportHistoryCommand(_ command: TimeCommand, _ work: PendingWork) {
+    switch command {
+    case .name, .note, .breakAt, .breakOff, .watch, .watchOff, .forget: playback.hasOwnWork = true
+    case .forward, .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime: break
+    }
     // Deleting a branch renumbers the others, so update the stored branch indices.
     if case .forget = command {
       teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
@@ -118,11 +122,11 @@ extension Model {
     goToBranch(at: (history.branch + 1) % history.branches.count)
   }
 
-  /// Moves to the end of a branch and shows the branch's name.
+  /// Moves to the end of a branch and shows the branch's title.
   mutating func goToBranch(at branch: Int) {
     let name = history.branches[branch].name
     guard performHistoryCommand(.goTo(step: nil, branch: name)) else { return }
-    notice = Notice("\(name): branch \(branch + 1) of \(history.branches.count)")
+    notice = Notice("\(title(ofBranch: branch)): branch \(branch + 1) of \(history.branches.count)")
   }
 
   // MARK: Timeline bar

@@ -53,29 +53,6 @@ extension Model {
     (window, isRunning) = (menu, false)
   }
 
-  /// Leaves a session that was started for the latest question, or else takes a command back.
-  mutating func takeBack() -> UpdateEffect {
-    if upcomingCommand == nil, isAnsweringSessionsQuestion { return .returnToEarlierSession }
-    undoCommandOrListFaults()
-    return .none
-  }
-
-  /// Lets the user replay the run without one of their earlier commands.
-  ///
-  /// If `upcomingCommand` is set, that command is left out, and else the current question.
-  /// Otherwise a window lists the faults injected so far, and the user picks the one to leave out;
-  /// plain mode takes the latest.
-  private mutating func undoCommandOrListFaults() {
-    guard upcomingCommand == nil else { return beginSearch(.replayWithoutCommand(step: nil)) }
-    if let currentQuestion { return takeBack(currentQuestion) }
-    if display.isPlainMode { return beginSearch(.replayWithoutCommand(step: nil)) }
-    let faults: [InjectedFault] = history.faults.reversed()
-    guard !faults.isEmpty else {
-      return showError("there is no fault to take back on this branch")
-    }
-    (window, isRunning) = (UndoFaultWindow(faults: faults), false)
-  }
-
   /// Opens or closes the Why window, which explains a replica's progress.
   ///
   /// There is little to explain about a crashed replica, so a running one is selected instead, if

@@ -154,6 +154,7 @@ extension Model {
     }
     switch work.origin {
     case .command(let command, let explanation):
+      recordQuestion(command, after: work.startStep)
       showCommandNotice(command.text, explanation, work)
       leaveTour(unlessItExpects: command)
     case .historyNavigation(let command): reportHistoryCommand(command, work)

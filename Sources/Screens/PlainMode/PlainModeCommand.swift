@@ -37,7 +37,7 @@ enum PlainModeCommand: String, CaseIterable {
   var usagePattern: String {
     switch self {
     case .tab: "tab ladder [100x28]"
-    case .whatIf: "what-if lose replies"
+    case .whatIf: "what-if lose new"
     case .open: "open FILE"
     case .help: "help [crash]"
     default: rawValue
@@ -58,7 +58,7 @@ enum PlainModeCommand: String, CaseIterable {
       "jump to the next view change, fault, timeout, rejected message, stable checkpoint, "
         + "state transfer or violation"
     case .whatIf:
-      "apply the first line that `fault-menu` lists for these words; then type `outcome`"
+      "apply the first line of `fault-menu` that fits all these words; then type `outcome`"
     case .takeBack: "take back the latest question or fault"
     case .start: "go to step 0"
     case .end: "go to the last step simulated so far"
@@ -130,7 +130,7 @@ extension Model {
     case .whatIf:
       guard arguments.isEmpty else { return ask(arguments.joined(separator: " "), printLine) }
       printLine(
-        "`what-if` needs a few words, as in `what-if lose replies`; `fault-menu` lists the choices")
+        "`what-if` needs a few words, as in `what-if lose new`; `fault-menu` lists the choices")
     case .takeBack: return performAndRefresh(.replayWithoutCommand)
     case .tab: printTab(arguments, printLine)
     case .picture: return .screenshot

@@ -24,7 +24,7 @@ extension Model {
       }
       let remark: String? = command == .outcome ? prepareOutcome() : nil
       workQueue.search = try SearchCommandRunner(
-        command, in: history, questionStep: stepsToAnswer.map { $0.lowerBound - 1 },
+        command, in: history, question: currentQuestion, defaults: defaultsToCompare,
         findsRemedies: !isExerciseUnsolved && !hasUnsolvedExercise)
       workQueue.search?.remark = remark
     } catch {
@@ -101,6 +101,7 @@ extension Model {
         comparesProtocols ? "this is the outcome in \(world.protocolName)" : report.summary
       return notice = remark.isEmpty ? nil : Notice(remark)
     }
+    if newHistory != nil { playback.hasOwnWork = true }
     if let newHistory, let forkStep = report.forkStep {
       return show(retraction: report.summary, after: forkStep, on: newHistory)
     }

@@ -58,7 +58,8 @@ struct SearchCommandRunner: Sendable {
   private static let (replayStepsPerCall, recordedStepsPerCall): (Int, Int) = (1_000, 16)
 
   init(
-    _ command: SearchCommand, in history: History, questionStep: Int? = nil,
+    _ command: SearchCommand, in history: History, question: AskedQuestion? = nil,
+    defaults: Configuration? = nil,
     findsRemedies: Bool = false
   )
     throws(CommandError)
@@ -70,7 +71,8 @@ struct SearchCommandRunner: Sendable {
         try AttackSearch(for: goal, from: history.world, limits: SearchLimits(options)))
     case .outcome:
       stage = .findingOutcome(
-        OutcomeTrial(history, after: questionStep, findsRemedies: findsRemedies))
+        OutcomeTrial(
+          history, answering: question, comparingWith: defaults, findsRemedies: findsRemedies))
     case .findNecessaryFaults(let condition):
       stage = .minimisingFaults(try NeededFaultsSearch(for: condition, in: history))
     case .replayWithoutCommand(let step):
@@ -144,7 +146,7 @@ struct SearchCommandRunner: Sendable {
         ? "" : "; no longer applicable: \(replay.skippedCommands.summary)"
       stage = .buildingBranch(
         BranchBuilder(
-          replay.commands, named: "no-\(replay.omittedCommands[0].branchName)",
+          replay.commands, named: Branch.takenBackPrefix + replay.omittedCommands[0].branchName,
           from: replay.forkStep,
           of: history),
         Report(

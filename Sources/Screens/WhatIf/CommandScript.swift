@@ -1,11 +1,14 @@
 internal import Evidence
+internal import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
 /// Builds a list of commands, and tries each on a copy of the simulation.
 struct CommandScript {
   private(set) var world: World
   private(set) var commands: [Command] = []
+  private var ownCommands: [Command] = []
   /// Why the first rejected command was rejected.
   private(set) var error: CommandError?
 
@@ -34,6 +37,28 @@ struct CommandScript {
     }
   }
 
+  /// Adds the commands that the question is about, with any that bring a situation about.
+  mutating func ask(_ fault: [Command], in situation: Situation? = nil) {
+    ownCommands = fault.allSatisfy(\.isWorkload) ? fault : fault.filter { !$0.isWorkload }
+    if let situation { situation.setUp(fault, in: &self) } else { add(fault) }
+  }
+
+  func question(_ words: String) -> PlannedQuestion {
+    PlannedQuestion(
+      words: words, commands: commands,
+      ownIndices: Set(commands.indices.filter { ownCommands.contains(commands[$0]) }))
+  }
+
+  /// Adds the commands of a template of the prompt, such as `crash $primary;run 1s`.
+  mutating func add(template: String) {
+    let context: PromptContext = PromptContext(world)
+    for line in context.expand(template) {
+      do throws(LanguageError) { add([try Command(parsing: line, in: context.vocabulary)]) } catch {
+        self.error = self.error ?? CommandError(error.message)
+      }
+    }
+  }
+
   /// Heals links, and restores the faults that they had before the script.
   mutating func heal(_ patterns: [LinkPattern?]) {
     add(patterns.map(Command.heal))
@@ -44,8 +69,7 @@ struct CommandScript {
   /// Returns how long it takes until a step passes the test; nil if none does in a short trial.
   func time(until isReached: (World, [TraceEvent]) -> Bool) -> Duration? {
     var copy: World = world
-    let count: Int = world.cluster.replicaCount
-    for _ in 0..<1_000 + 30 * count * count {
+    for _ in 0..<world.trialStepLimit {
       guard let events = try? copy.perform(.step) else { return nil }
       if isReached(copy, events) {
         return .milliseconds((copy.now.microseconds - world.now.microseconds) / 1_000 + 1)
@@ -87,4 +111,9 @@ struct CommandScript {
         + (client.outstandingRequest.map { world.proposedDigest(of: $0) == nil ? 1 : 0 } ?? 0)
     }
   }
+}
+
+extension World {
+  /// The most steps that the menu runs on a copy while it waits for something.
+  var trialStepLimit: Int { 1_000 + 30 * cluster.replicaCount * cluster.replicaCount }
 }

@@ -16,6 +16,7 @@ extension MenuCatalogue {
       ? .told(.commit, Forgery.CrashTolerantFields(view, n)) : .commit(view, n, .bogus)
     let shares: [Equivocation.GroupProposal] = EquivocationPlan.sharesAgainstLastBackup(
       of: id, in: world)
+    let faulty: ReplicaID = replicaToRepair { world.firstActiveFault(of: $0) != nil }
     return FaultKind.all(under: world.settings).map(item) + [
       item(
         "equivocate to one", "\(name(id)) deceives one \(terms.backup)",
@@ -37,41 +38,54 @@ extension MenuCatalogue {
         words: "early premature commit vote",
         "It sends the message in its own name, to one recipient."),
       item(
-        "honest", "\(name(id)) stops misbehaving", [.honest(id)],
+        "honest", "\(name(faulty)) stops misbehaving", [.honest(faulty)],
+        isRepair: world.firstActiveFault(of: faulty) != nil,
         "It still counts as faulty, because its earlier messages remain."),
     ]
   }
 
   private func item(for kind: FaultKind) -> MenuItem {
-    var (replica, situation): (ReplicaID, Situation) = (id, .request)
-    switch kind {
-    case _ where kind.role == .newPrimary:
-      (replica, situation) = (selectedBackup(or: nextPrimary), .viewChangeWithRequest)
-    case .hideProofs, .inventProofs, .inventCheckpoint, .twoFaced, .hideLog, .inventLog,
-      .inventPrepared, .inventPrePrepared, .privateViewChange:
-      (replica, situation) = (selectedBackup(or: world.lastBackup), .viewChangeWithRequest)
-    case .usurp, .wrongVotes, .repeatVotes, .falseVotes, .askForView:
-      replica = selectedBackup(or: world.lastBackup)
-    case .censor: situation = .twoRequests
-    case .wrongCheckpoints: situation = .checkpoint
-    case .bogusState:
-      situation = .laggingReplica(world.correctReplicas.last { $0 != id && $0 != primary } ?? id)
-    default: break
-    }
+    let isInViewChange: Bool = Situation.needed(by: kind) == .viewChangeWithRequest
+    let suitsBackup: Bool =
+      isInViewChange
+      || [.usurp, .wrongVotes, .repeatVotes, .falseVotes, .askForView].contains(kind)
+    let replica: ReplicaID =
+      suitsBackup
+      ? selectedBackup(or: kind.role == .newPrimary ? nextPrimary : world.lastBackup) : id
     let isNext: Bool = kind.role == .newPrimary && replica == nextPrimary
     var entry: MenuItem = item(
       kind.keyword,
       "\(isNext ? "the new \(terms.primary) \(replica)" : name(replica)) \(kind.title(under: world.settings))",
-      [kind.suggestion(for: replica, in: world)], needs: situation,
+      [command(for: kind, at: replica)],
       isActive: world.activeFaults(of: replica).contains {
         if case .misconduct(let fault) = $0.behaviour { fault.kind == kind } else { false }
       },
-      words: "byzantine \(situation == .viewChangeWithRequest ? "lies view change " : "")"
+      words: "byzantine \(isInViewChange ? "lies view change " : "")"
         + Self.keywords(of: kind),
       "The replica \(kind.explanation(under: world.settings)).")
     entry.lateStartReason = isNext ? nil : kind.deferralReason(for: replica, in: world)
-    entry.isSpecialised = entry.lateStartReason != nil
+    entry.prominence =
+      entry.lateStartReason != nil ? .specialised : kind == .lieToClients ? .featured : .ordinary
     return entry
+  }
+
+  /// Returns the usual command for a fault, with any client or time that was typed.
+  private func command(for kind: FaultKind, at replica: ReplicaID) -> Command {
+    // By default, these faults deceive the replicas above n / 2, and the last of four has no such peer.
+    if [.twoFaced, .twoNewViews].contains(kind), world.machines.count == 4,
+      replica == world.machines[3]
+    {
+      let target: FaultTarget = FaultTarget(to: [.replica(world.machines[1])])
+      return .misbehave(replica, FaultSpecification(kind, target: target))
+    }
+    let parameter: FaultSpecification.Parameter? =
+      switch kind.parameterForm {
+      case .client: subject.client.map { .client($0) }
+      case .time: typedTime.map { .time($0) }
+      default: nil
+      }
+    return parameter.map { .misbehave(replica, FaultSpecification(kind, $0)) }
+      ?? kind.suggestion(for: replica, in: world)
   }
 
   private static func keywords(of kind: FaultKind) -> String {
@@ -103,13 +117,14 @@ extension MenuCatalogue {
       ?? (world.clients.first { world.fault(of: $0.id) != nil } ?? world.clients.first {
         $0.outstandingRequest == nil && !$0.id.isAdministrator
       } ?? world.clients[0]).id
+    let delay: Duration = typedTime ?? .seconds(3)
     let faults: [(fault: ClientFault, explanation: String)] = [
       (
         .onlyTo(world.lastBackup),
         "That \(terms.backup) must forward the request to the \(terms.primary)."
       ),
       (.mute, "The client keeps its requests to itself."),
-      (.slow(.seconds(3)), "The client sends every message 3 s late."),
+      (.slow(delay), "The client sends every message \(delay.textInLargestUnit) late."),
       (.oldTimestamps, "The client replays the timestamp of its previous request."),
       (
         .twoOperations,
@@ -126,11 +141,7 @@ extension MenuCatalogue {
       (.badMACToBackups, "Only the current primary can verify the client's requests."),
       (.writeAsRead, "The client tries to have its writes executed without ordering."),
     ]
-    // A fault affects only the requests that the client has yet to send.
-    let request: [Command] = countsCommands ? [] : world.newRequests(of: [client])
-    let senders: [ClientID] = world.clients.filter {
-      $0.outstandingRequest == nil && !$0.id.isAdministrator
-    }.map(\.id)
+    let senders: [ClientID] = world.idleClients
     return faults.filter { $0.fault.validationError(under: world.settings) == nil }.map {
       fault, explanation in
       let isToBackup: Bool = fault == faults[0].fault
@@ -139,13 +150,14 @@ extension MenuCatalogue {
         "client \(client) "
           + (isToBackup
             ? "sends its request to a \(terms.backup)" : fault.title(under: world.settings)),
-        [.misbehaveClient(client, fault)] + request,
+        [.misbehaveClient(client, fault)],
         isActive: world.fault(of: client)?.keyword == fault.keyword,
         words: isToBackup ? "\(terms.backup) wrong replica" : "byzantine faulty",
         explanation)
     } + [
       item(
         "honest", "client \(client) stops misbehaving", [.honestClient(client)],
+        isRepair: world.fault(of: client) != nil,
         "The client follows the protocol again."),
       item(
         "request",

@@ -41,7 +41,8 @@ extension MenuCatalogue {
         "f + 1 faults", "\(tooManyInWords) replicas crash, one more than f",
         backups.suffix(tooMany).map(Command.crash), needs: .request,
         words: "\(tooMany) too many \(terms.backup)s",
-        "The protocol promises progress only with up to f faulty replicas."),
+        "The protocol promises progress only with up to f faulty replicas."
+      ).featured,
       item(
         "proposal", "\(name(primary)) crashes after its \(proposal.rawValue)", [.crash(primary)],
         needs: .proposal, words: "right sending", "Every \(terms.backup) still gets the proposal."),
@@ -55,7 +56,8 @@ extension MenuCatalogue {
         "later", "\(name(primary)) crashes in the middle of a request", [.crash(primary)],
         needs: .preparedRequest,
         words: "after prepared midway during before commit",
-        "Messages that it has already sent still arrive."),
+        "Messages that it has already sent still arrive."
+      ).featured,
       item(
         "view change", "the \(terms.primary) is replaced in the middle of a request", [],
         needs: .viewChangeWithRequest,
@@ -94,13 +96,14 @@ extension MenuCatalogue {
     if case .commands(let commands) = partition("", "", skipping: 0).effect { split = commands }
     let client: ClientID = subject.client ?? world.clients[0].id
     let toPrimary: LinkPattern = LinkPattern(from: .client(client), to: .replica(primary))
-    let peer: ReplicaID = backups.first { $0 != backup } ?? primary
+    let peer: ReplicaID = subject.peer ?? backups.first { $0 != backup } ?? primary
     return [
       item(
         "catch up", "\(name(backup)) falls behind and comes back", [],
         needs: .laggingReplica(backup),
         words: "lagging state transfer misses rejoins offline long disconnected returns",
-        "It must fetch what it has missed."),
+        "It must fetch what it has missed."
+      ).featured,
       item(
         "partition", "the network splits, and heals later", split, needs: .repair,
         words: "temporary", "No messages pass between the two halves for a while."),
@@ -138,19 +141,10 @@ extension MenuCatalogue {
         needs: .answeredRequest, words: "recorded stale request",
         "A request, its proposal and a vote arrive again after the client has its result."),
       item(
-        "damage", "a message is damaged on its way",
-        [
-          .alter(
-            .described(
-              LinkPattern(
-                from: nil, to: nil, only: MessageFilter(world.settings.protocol.proposalKind))),
-            .corrupt)
-        ], needs: .proposal,
-        words: "network transit bits attacker", "The network changes some bytes of one proposal."),
-      item(
         "client", "client \(client) is cut off after sending a request",
         [.cut(LinkPattern(from: .client(client), to: nil, bothWays: true))],
-        words: "crashes leaves", "To the replicas, this is the same as a crash of the client."),
+        needs: .pendingRequest(client), words: "crashes leaves",
+        "To the replicas, this is the same as a crash of the client."),
     ]
   }
 
@@ -174,7 +168,8 @@ extension MenuCatalogue {
         EquivocationPlan(for: primary, in: world, countsCommands: false, "").commands
           + backups.prefix(tooMany - 1).map { .equivocate($0, Equivocation(with: primary)) },
         words: "\(tooMany) too many fork lie equivocate collusion",
-        "The primary proposes two requests, and they all vote for both."),
+        "The primary proposes two requests, and they all vote for both."
+      ).featured,
       item(
         "view change", "only \(backup) executes a request before the view changes",
         reachingOneBackup(.commit, from: nil), needs: .request,
@@ -204,9 +199,20 @@ extension MenuCatalogue {
         needs: .request, words: "reordered overtake arrive before early commit prepare",
         "The PREPAREs and COMMITs overtake the PRE-PREPARE."),
       item(
+        "damage", "a message is damaged on its way",
+        [
+          .alter(
+            .described(
+              LinkPattern(
+                from: nil, to: nil, only: MessageFilter(world.settings.protocol.proposalKind))),
+            .corrupt)
+        ], needs: .proposal,
+        words: "network transit bits attacker", "The network changes some bytes of one proposal."),
+      item(
         "burst", "requests reach the next checkpoint", [], needs: .checkpoint,
         words: "garbage collection watermarks log grows",
-        "One client sends them in turn. The replicas then discard their logs up to the checkpoint."),
+        "One client sends them in turn. The replicas then discard their logs up to the checkpoint."
+      ).featured,
     ]
   }
 }

@@ -1,5 +1,6 @@
 internal import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
 /// The items that change the protocol itself: its rules, and the cluster's size and settings.
@@ -32,12 +33,17 @@ extension MenuCatalogue {
           ? "enable the rule \(rule.name) again"
           : question?.title ?? "without the rule \"\(rule.title(under: settings))\"",
         [.rule(rule, isOn: isOff)],
-        needs: isOff ? nil : [Rule.quorum: .equivocation, .authentic: .impersonation][rule],
+        isRepair: isOff,
         words:
           "\(rule.name) no disable \(question == nil ? "" : "without") \(question?.keywords ?? "")",
         "\(isOff ? "Enables" : "Disables") the rule \(rule.name): \(rule.sentence(under: settings))"
       )
-      (entry.demoPath, entry.isSpecialised) = (demo?.path, question == nil && !isOff)
+      if entry.situation == nil { entry.demoPath = demo?.path }
+      if [.quorum, .majority, .authentic, .committed].contains(rule) {
+        entry.prominence = .featured
+      } else if question == nil, !isOff {
+        entry.prominence = rule.feature?.isOn(in: settings) == false ? .featureOff : .specialised
+      }
       return entry
     }
   }
@@ -75,48 +81,54 @@ extension MenuCatalogue {
     let settings: [Setting] = Setting.all(in: world.settings.protocol).filter {
       $0 != .without && $0 != .faults
     }
-    return featureItems
-      + ([.replicas] + settings).uniqued().flatMap { setting in
-        let current: String = setting.text(in: world.configuration)
-        return values(of: setting).filter { $0.text != current }.map { value in
-          let title: String? = Self.title(setting, value.text)
-          let setUp: (situation: Situation, lines: [String])? = Self.setUp(setting, value.text)
-          return MenuItem(
-            title: title ?? "\(setting.keyword)=\(value.text): \(value.explanation)",
-            tag: "a new cluster",
-            keywords: title == nil ? "" : "\(setting.keyword) \(value.explanation)",
-            explanation:
-              "\(value.explanation.sentenceCased). This starts a new session, with one request.",
-            effect: .cluster("\(setting.keyword)=\(value.text)", then: setUp?.lines ?? []),
-            situation: setUp?.situation,
-            isSpecialised: title == nil)
-        }
+    return ([.replicas] + settings).uniqued().flatMap { setting in
+      // These two settings have their values only with the MACs that the set-up turns on.
+      var base: Configuration = world.configuration
+      if [.requests, .keyRefresh].contains(setting) { base.settings.usesMACs = true }
+      let current: String = setting.text(in: base)
+      let suggested: [Completion] = values(of: setting).filter { $0.text != current }
+      let typed: [Completion] = typedValue(of: setting).filter { value in
+        !suggested.contains { $0.text == value.text }
       }
+      return (suggested + typed).map { item(setting, $0) }
+    }
   }
 
-  /// Settings that show nothing without requests of a certain kind.
-  private var featureItems: [MenuItem] {
-    guard world.supports(.certificates) else { return [] }
-    let others: [String] = ["bob", "carol", "dave"].map { "request \($0) append x \($0.prefix(1))" }
-    return [
-      (
-        "a read-only request is not ordered", "reads fast get", "reads=fast clients=2",
-        ["run 1s", "request bob get x"]
-      ),
-      (
-        "the primary batches requests", "many throughput", "W=1 batch=4 clients=4",
-        others
-      ),
-      ("many requests run at once", "clients parallel pipeline", "clients=4", others),
-      (
-        "a new replica joins", "add membership reconfiguration", "n=4 spare=1",
-        ["request admin members 0: +R4"]
-      ),
-    ].map { title, keywords, settings, lines in
-      MenuItem(
-        title: title, tag: "a new cluster", keywords: keywords,
-        explanation: "This starts a new session.", effect: .cluster(settings, then: lines))
+  private func item(_ setting: Setting, _ value: Completion) -> MenuItem {
+    let title: String? = Self.title(setting, value.text)
+    var entry: MenuItem = MenuItem(
+      title: title ?? "\(setting.keyword)=\(value.text): \(value.explanation)",
+      tag: "a new cluster",
+      keywords: title == nil
+        ? "" : "\(setting.keyword) \(value.explanation) \(Self.settingKeywords[setting] ?? "")",
+      explanation: "\(value.explanation.sentenceCased). This starts a new session.",
+      effect: .setting(setting, value.text), situation: Situation.needed(by: [setting]),
+      prominence: title == nil ? .specialised : .ordinary)
+    switch (setting, value.text) {
+    case (.replicas, "7"): entry.prominence = .featured
+    case (.timeout, Self.tooShortTimeout): entry.situation = nil
+    case (.requests, _), (.keyRefresh, _):
+      if !world.settings.usesMACs { entry.prominence = .featureOff }
+    default: break
     }
+    return entry
+  }
+
+  private static let settingKeywords: [Setting: String] = [
+    .reads: "fast get", .batch: "many throughput", .clients: "parallel pipeline",
+    .spare: "add membership reconfiguration",
+  ]
+
+  /// Returns the typed number, time or share, if the setting's values are of that kind.
+  private func typedValue(of setting: Setting) -> [Completion] {
+    guard let text = subject.quantity?.quantityText else { return [] }
+    func unit(_ value: String) -> Character? { value.last.flatMap { $0.isNumber ? nil : $0 } }
+    let isSameKind: Bool = setting.suggestedValues.contains {
+      $0.text.first?.isNumber == true && unit($0.text) == unit(text)
+    }
+    // The entry of the rule `cluster-size` has three replicas.
+    let isTooSmall: Bool = setting == .replicas && text == "3"
+    return isSameKind && !isTooSmall ? [Completion(text, setting.explanation)] : []
   }
 
   private func values(of setting: Setting) -> [Completion] {
@@ -141,17 +153,6 @@ extension MenuCatalogue {
     }
   }
 
-  /// Returns what must follow a new cluster's first request for a setting to matter.
-  private static func setUp(_ setting: Setting, _ value: String) -> (
-    situation: Situation, lines: [String]
-  )? {
-    if setting == .timeout, value != tooShortTimeout { return (.viewChange, ["crash R0"]) }
-    guard setting == .checkpointInterval, let interval = Int(value), interval > 1 else {
-      return nil
-    }
-    return (.checkpoint, (2...interval).map { "request alice append x \($0)" })
-  }
-
   private static func title(_ setting: Setting, _ value: String) -> String? {
     switch (setting, value) {
     case (.replicas, _): "\(value) replicas"
@@ -160,6 +161,10 @@ extension MenuCatalogue {
     case (.logSize, _): "the log size is \(value)"
     case (.timeout, tooShortTimeout): "the view-change timeout is too short: \(value)"
     case (.timeout, _): "the view-change timeout is \(value)"
+    case (.reads, "fast"): "a read-only request is not ordered"
+    case (.batch, "4"): "the primary batches requests"
+    case (.clients, "6"): "many requests run at once"
+    case (.spare, "1"): "a new replica joins"
     case (.auth, "macs"): "MACs replace signatures"
     case (.tentative, "on"): "replicas execute tentatively"
     default: nil

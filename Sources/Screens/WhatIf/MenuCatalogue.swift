@@ -2,18 +2,22 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
 /// Lists everything that the What if menu offers in one state, except for lessons.
 ///
 /// This is a class so that unoptimised closures do not copy the simulation.
 final class MenuCatalogue {
-  /// The nodes that the items are about.
+  /// The nodes and the number that the items are about.
   struct Subject: Hashable, Sendable {
     var replica: ReplicaID
     /// Whether the user has named the replica in the menu, so that no better one may replace it.
     var isNamed: Bool = false
     var client: ClientID?
+    /// A second replica that was typed.
+    var peer: ReplicaID?
+    var quantity: FreeText.Value?
   }
 
   let world: World
@@ -31,17 +35,16 @@ final class MenuCatalogue {
   }
 
   var items: [MenuItem] {
-    let clients: [MenuItem] = grouped(clientItems, "Clients")
-    return [
-      subject.client == nil ? [] : clients, grouped(commonItems, "Common faults"), messageItems,
-      countsCommands ? [] : grouped(combinedItems, "Several steps at once"),
-      grouped(otherItems, "More faults"), grouped(byzantineItems, "Byzantine behaviour"),
-      subject.client == nil ? clients : [], grouped(reconfigurationItems, "Reconfiguration"),
-      grouped(settingItems, "Another cluster"), grouped(ruleItems, "Rules"),
+    [
+      commonItems.map(\.featured), messageItems,
+      countsCommands ? [] : grouped(combinedItems, .combined), grouped(otherItems, .faults),
+      grouped(byzantineItems, .byzantine), grouped(clientItems, .clients),
+      grouped(reconfigurationItems, .reconfiguration), grouped(settingItems, .settings),
+      grouped(ruleItems, .rules),
     ].flatMap(\.self)
   }
 
-  private func grouped(_ items: [MenuItem], _ group: String) -> [MenuItem] {
+  private func grouped(_ items: [MenuItem], _ group: MenuItem.Group) -> [MenuItem] {
     items.map {
       var item: MenuItem = $0
       item.group = group
@@ -58,10 +61,21 @@ final class MenuCatalogue {
     subject.isNamed || id != primary ? id : other
   }
 
+  /// Returns the selected replica, or another if only that has the fault which an item repairs.
+  func replicaToRepair(_ hasFault: (ReplicaID) -> Bool) -> ReplicaID {
+    subject.isNamed ? id : ([id] + world.machines).first(where: hasFault) ?? id
+  }
+
+  var typedTime: Duration? { if case .time(let time)? = subject.quantity { time } else { nil } }
+
+  /// Creates an item; without `situation`, a single command gets the one from the tables.
   func item(
     _ tag: String, _ title: String, _ commands: [Command], needs situation: Situation? = nil,
-    isActive: Bool = false, words keywords: String = "", _ explanation: String
+    isActive: Bool = false, isRepair: Bool = false, words keywords: String = "",
+    _ explanation: String
   ) -> MenuItem {
+    let situation: Situation? =
+      situation ?? (commands.count == 1 ? Situation.needed(by: commands[0], in: world) : nil)
     let hasTiming: Bool =
       switch commands.first {
       case .crash, .silence, .cut, .partition, .delay: situation == nil && commands.count == 1
@@ -69,12 +83,20 @@ final class MenuCatalogue {
       }
     return MenuItem(
       title: title, tag: tag, keywords: keywords, explanation: explanation,
-      effect: .commands(commands), situation: situation, hasTiming: hasTiming, isActive: isActive)
+      effect: .commands(commands), situation: situation, hasTiming: hasTiming, isActive: isActive,
+      isRepair: isRepair)
+  }
+
+  private var hasLinkFault: Bool {
+    !world.networkFaults.isEmpty || world.inFlight.contains(where: \.isHeld)
   }
 
   private var commonItems: [MenuItem] {
     let outgoing: LinkPattern = LinkPattern(from: .replica(id), to: nil)
     let links: [LinkState] = world.linkFaults.filter { $0.from == .replica(id) }.map(\.state)
+    let (down, delay): (ReplicaID, Duration) = (
+      replicaToRepair(world.isCrashed), typedTime ?? .milliseconds(500)
+    )
     // If the primary is slow, the backups start their timers only when the client retransmits.
     let longDelay: Duration = Duration(
       microseconds: world.settings.clientTimeout.microseconds + 2
@@ -85,7 +107,8 @@ final class MenuCatalogue {
         words: "fails down stops",
         "The replica sends and receives nothing until it is restarted."),
       item(
-        "restart", "\(name(id)) restarts from its disk", [.restart(id)], needs: .crash(id),
+        "restart", "\(name(down)) restarts from its disk", [.restart(down)],
+        isRepair: world.isCrashed(down),
         words: "recovers crashed comes back rejoins",
         "The replica asks the others for the messages that it has missed."),
       item(
@@ -100,8 +123,8 @@ final class MenuCatalogue {
         isActive: world.firstActiveFault(of: id)?.behaviour == .silence, words: "silent mute",
         "The replica still receives messages."),
       item(
-        "delay", "the links of \(name(id)) are 500 ms slower",
-        [.delay(outgoing, by: .milliseconds(500))],
+        "delay", "the links of \(name(id)) are \(delay.textInLargestUnit) slower",
+        [.delay(outgoing, by: delay)],
         isActive: links.contains { $0.delay > .seconds(0) }, words: "slow late",
         "Every new message from the replica arrives later than usual."),
       item(
@@ -116,14 +139,19 @@ final class MenuCatalogue {
         "Every new message to and from the replica is lost."),
       partition("partition", "the network splits into two halves", skipping: 0),
       item(
-        "heal", "every link works again", [.heal(nil)], words: "repair reconnect network partition",
+        "heal", "every link works again", [.heal(nil)],
+        needs: hasLinkFault ? nil : .cutOff(world.lastBackup), isRepair: hasLinkFault,
+        words: "repair reconnect network partition",
         "Messages that were held back are released."),
     ]
   }
 
   /// The variants of the general entry that a search can name.
   private var messageItems: [MenuItem] {
-    ([nil] + Message.Kind.all(under: world.settings)).flatMap { (kind: Message.Kind?) in
+    let kinds: [Message.Kind] = Message.Kind.all(under: world.settings).filter {
+      $0 != .epoch || world.settings.isReconfigurable
+    }
+    return ([nil] + kinds).flatMap { (kind: Message.Kind?) in
       MessageFault.Verb.allCases.map { verb in
         let words: String =
           switch verb {
@@ -164,11 +192,11 @@ final class MenuCatalogue {
   private var otherItems: [MenuItem] {
     let corruption: MenuItem = item(
       "corrupt", "\(name(id)) has a stored value corrupted", [.corruptState(id)],
-      needs: .checkpoint,
       words: "state memory bug nondeterministic diverges random",
       "Its state is wrong until a checkpoint reveals the difference. It counts as faulty from now on."
     )
     let backup: ReplicaID = selectedBackup(or: world.lastBackup)
+    let jitter: Duration = typedTime ?? .milliseconds(300)
     let forgetful: ReplicaID = world.isCrashed(id) ? id : backup
     return [
       item(
@@ -177,7 +205,7 @@ final class MenuCatalogue {
         "Its view-change timer expires, as if its clock ran fast."),
       item(
         "amnesia", "\(name(forgetful)) restarts with an empty disk", [.restartEmpty(forgetful)],
-        needs: .crashAfterRequest(forgetful), words: "loses forgets forgotten state memory log",
+        words: "loses forgets forgotten state memory log",
         world.settings.protocol.hasRecovery
           ? "It does not vote until it has recovered the state from the other replicas."
           : "It forgets its earlier votes and may contradict them, so it counts as faulty from now on."
@@ -185,13 +213,14 @@ final class MenuCatalogue {
       item(
         "reconnect", "the links of \(name(id)) work again",
         [.heal(LinkPattern(from: .replica(id), to: nil, bothWays: true))],
+        needs: hasLinkFault ? nil : .cutOff(id),
         "Messages that were held back are released."),
       partition("partition 2", "the network splits into two other halves", skipping: 1),
       item(
         "jitter", "messages are delayed at random",
-        [.jitter(LinkPattern(from: nil, to: nil), upTo: .milliseconds(300))],
+        [.jitter(LinkPattern(from: nil, to: nil), upTo: jitter)],
         words: "reordered overtake order network",
-        "Each message takes up to 300 ms longer, at random."),
+        "Each message takes up to \(jitter.textInLargestUnit) longer, at random."),
       item(
         "tie", "all running timers expire together", [.spreadTimers(by: .seconds(0))],
         isActive: world.areTimersSpread(by: .seconds(0)),

@@ -1,131 +1,121 @@
+internal import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
-/// The text typed into the What if menu, divided into words to search for and the nodes that it names.
+/// The text typed into the What if menu: what the prompt reads in it, and the words to search for.
 struct MenuQuery {
-  private(set) var words: [String] = []
-  /// The roles named after "to" or "from", which only rank the matches.
-  private(set) var roles: [String] = []
+  let text: String
+  private(set) var reading: TypedQuestion?
+  /// Why the prompt does not accept the text, if it recognises it.
+  private(set) var promptProblem: String?
+  /// An invalid number, node or setting, which no entry can use.
+  private(set) var invalidOperand: String?
+  private(set) var words: [String]
+  let operands: [FreeText.Operand]
   private(set) var subject: MenuCatalogue.Subject
-  private var sender: Principal?
-  private var hasExplicitSender: Bool = false
-  private var recipients: MessageFault.Recipients?
-  private var extent: MessageFault.Extent?
-  private var percent: Int?
-  private var delay: Duration?
+  /// The nodes that are named without "from" or "to".
+  private(set) var nodes: [Principal] = []
+  /// The word, such as "backup", that has chosen the subject.
+  private(set) var roleWord: String?
+  let extent: MessageFault.Extent?
+  /// Whether a number without a unit is a share of the messages.
+  let isRandom: Bool
 
-  /// "A backup" and "the primary" name a replica too, unless the words before them mean another.
-  init(_ text: String, about selected: MenuCatalogue.Subject, in world: World) {
-    subject = selected
-    if selected.isNamed { sender = .replica(selected.replica) }
-    let nodes: [Principal] =
-      world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
-    let extents: [String: MessageFault.Extent] = ["once": .once, "always": .always]
+  private static let extents: [String: MessageFault.Extent] = ["once": .once, "always": .always]
+  /// The prompt's wording of each role.
+  private static let roles: KeyValuePairs<String, String> = [
+    "primary": "primary", "leader": "primary", "backup": "a backup", "follower": "a backup",
+  ]
+
+  init(_ typed: String, about selected: MenuCatalogue.Subject, in world: World) {
+    let text: String =
+      typed.isEmpty
+      ? "" : TextNormalizer.normalized(typed).trimmed.replacing(#/(?i)^what if |\?$/#, with: "")
+    let context: PromptContext = PromptContext(world)
+    let parts: FreeText = FreeText(Self.completingRoles(in: text), in: context)
     // Without its hyphen, "pre-p" cannot be told from the start of "prepare".
-    let typed: [String] = SearchTerms.words(in: text).filter { $0 != "the" }.map {
+    let all: [String] = SearchTerms.words(in: parts.otherWords).filter { $0 != "the" }.map {
       $0 == "prep" && text.lowercased().contains("prep") ? "prepa" : $0
     }
-    let isRandom: Bool = typed.contains { $0.count >= 3 && "random".hasPrefix($0) }
+    (self.text, subject, operands) = (text, selected, parts.operands)
+    (words, extent) = (
+      all.filter { Self.extents[$0] == nil }, all.compactMap { Self.extents[$0] }.last
+    )
+    if parts.operands.contains(where: \.isView), let index = words.lastIndex(of: "view") {
+      words.remove(at: index)
+    }
+    isRandom = all.contains { $0.count >= 3 && "random".hasPrefix($0) }
+    do throws(LanguageError) { reading = try TypedQuestion(text, in: context) } catch {
+      promptProblem = error.message
+    }
+    invalidOperand = text.contains("=") ? promptProblem : nil
+    if let error = parts.error { invalidOperand = promptProblem ?? error.message }
+    skipReadingOfAbsentMessage(in: world)
+    chooseSubject(in: world)
+  }
+
+  /// Whether the text at most names the node that the entries are about.
+  var onlySelects: Bool {
+    words.isEmpty && reading == nil && invalidOperand == nil && operands.count == nodes.count
+      && nodes.count <= 1
+  }
+
+  /// `lose commit` names one COMMIT in flight, so the prompt accepts it only if there is one.
+  private mutating func skipReadingOfAbsentMessage(in world: World) {
+    guard reading?.configuration == nil, let command = reading?.commands.first else { return }
+    switch command {
+    case .drop, .hold, .duplicate, .deliver, .release, .alter, .each:
+      var script: CommandScript = CommandScript(world)
+      script.add([command])
+      if let error = script.error { (reading, promptProblem) = (nil, error.description) }
+    default: break
+    }
+  }
+
+  private mutating func chooseSubject(in world: World) {
+    var linkEnds: [Principal] = []
+    for operand in operands where operand.roleWords.isEmpty {
+      switch operand.value {
+      case .node(let node): nodes.append(node)
+      case .link(let link): linkEnds += [link.from, link.to].compactMap(\.self)
+      case .number(_, let id):
+        if let id, !isRandom { nodes.append(.replica(id)) }
+        subject.quantity = operand.value
+      case .time, .percent: subject.quantity = operand.value
+      }
+    }
+    var replicas: [ReplicaID] = []
+    for node in nodes + linkEnds {
+      switch node {
+      case .replica(let id): replicas.append(id)
+      case .client(let id): subject.client = id
+      }
+    }
+    subject.peer = replicas.dropFirst().first
+    if let id = replicas.first { return (subject.replica, subject.isNamed) = (id, true) }
     // In "the primary deceives a backup", the first role is the subject.
-    var hasSubject: Bool = false
-    for (index, word) in typed.enumerated() {
-      let before: String? = typed[..<index].last { $0 != "a" && $0 != "one" }
-      var node: Principal? = nodes.first { $0.description.lowercased() == word }
-      let number: Int = Int(word.prefix(while: \.isNumber).prefix(6)) ?? 0
-      if let named = extents[word] {
-        extent = named
-      } else if (1...100).contains(number),
-        text.contains("\(word)%") || isRandom && word == "\(number)"
-      {
-        percent = number
-        words.append("percent")
-      } else if number > 0, ["\(number)s", "\(number)ms"].contains(word) {
-        delay = word == "\(number)s" ? .seconds(number) : .milliseconds(number)
-        words.append(word)
-      } else if node == nil {
-        node =
-          ["new", "next"].contains(before)
-          ? nil : replica(inRole: word, world).map(Principal.replica)
-        if node == nil || !["to", "from"].contains(before) {
-          words.append(word)
-        } else {
-          roles.append(word)
-        }
-      }
-      guard let node else { continue }
-      if case .replica(let id) = node, before == "but" {
-        recipients = .allBut(id)
-      } else if before == "to" {
-        recipients = .only(node)
-      } else if !hasSubject || words.last != word {
-        hasSubject = true
-        (sender, hasExplicitSender) = (node, before == "from")
-        switch node {
-        case .replica(let id): (subject.replica, subject.isNamed) = (id, words.last != word)
-        case .client(let id): subject.client = id
-        }
-      }
+    roleWord =
+      zip([""] + words, words).first { !["new", "next"].contains($0) && Self.role($1) != nil }?.1
+    guard let role = roleWord.flatMap(Self.role), let primary = world.currentPrimary else { return }
+    if role == "primary" {
+      subject.replica = primary
+    } else if subject.replica == primary || world.isCrashed(subject.replica) {
+      subject.replica = world.lastBackup
     }
   }
 
-  private func replica(inRole word: String, _ world: World) -> ReplicaID? {
-    guard word.count >= 4 else { return nil }
-    if ["primary", "leader"].contains(where: { $0.hasPrefix(word) }) {
-      return world.currentPrimary
-    }
-    guard ["backup", "follower"].contains(where: { $0.hasPrefix(word) }) else { return nil }
-    return subject.replica == world.currentPrimary
-      || world.isCrashed(subject.replica) && !subject.isNamed ? world.lastBackup : subject.replica
+  private static func role(_ word: String) -> String? {
+    word.count < 4 ? nil : roles.first { $0.key.hasPrefix(word.lowercased()) }?.value
   }
 
-  /// Whether a replica that is named without "from" or "to" is meant to receive the messages.
-  private func isRecipient(_ id: ReplicaID, of kind: Message.Kind?, in world: World) -> Bool {
-    let fromPrimary: [Message.Kind?] = [world.settings.protocol.proposalKind, .newView, .startView]
-    return kind == .request || fromPrimary.contains(kind) && id != world.currentPrimary
-      || kind != .reply
-        && words.contains { word in ["miss", "get", "receiv"].contains(where: word.hasPrefix) }
-  }
-
-  /// Fills in a general entry from the text, and what the text leaves open from the selection.
-  ///
-  /// The primary is selected from the start, so a search for a kind of message is not limited to it.
-  func completing(_ template: MessageFault, from selection: SelectedItem, in world: World)
-    -> MessageFault
-  {
-    var fault: MessageFault = template
-    if fault.extent == .always {
-      fault.extent =
-        percent != nil && fault.extents(in: world).contains(.atRandom)
-        ? .atRandom : fault.usualExtent(in: world)
-    }
-    (fault.percent, fault.delay) = (percent ?? fault.percent, delay ?? fault.delay)
-    switch selection {
-    case .replica(let id) where words.isEmpty: fault.sender = .replica(id)
-    case .replica(let id)
-    where id != world.currentPrimary && !world.isCrashed(id) && sender == nil && recipients == nil:
-      fault.sender = .replica(id)
-    case .client(let id): fault.sender = .client(id)
-    case .link(let pair): (fault.sender, fault.recipients) = (pair.first, .only(pair.second))
-    case .message, .messageCopy:
-      let copies: [MessageCopy] = selection.copies
-      guard fault.kind == nil || fault.kind == copies[0].kind else { break }
-      (fault.kind, fault.sender, fault.extent) = (copies[0].kind, copies[0].from, .once)
-      if copies.count == 1 { fault.recipients = .only(copies[0].to) }
-    case .replica, .other: break
-    }
-    (fault.sender, fault.recipients) = (sender ?? fault.sender, recipients ?? fault.recipients)
-    if case .replica(let id)? = fault.sender, fault.recipients == .anyone, !hasExplicitSender,
-      !selection.isTraffic, isRecipient(id, of: fault.kind, in: world)
-    {
-      (fault.sender, fault.recipients) = (nil, .only(.replica(id)))
-    }
-    if case .client(let id)? = fault.sender, fault.kind == .reply {
-      (fault.sender, fault.recipients) = (nil, .only(.client(id)))
-    }
-    if case .allBut = fault.recipients, fault.extents(in: world).contains(.inOneView) {
-      fault.extent = .inOneView
-    }
-    if let extent, fault.extents(in: world).contains(extent) { fault.extent = extent }
-    return fault
+  /// Completes "to prim" and "from backup", so that the prompt reads the direction.
+  private static func completingRoles(in text: String) -> String {
+    let words: [String] = text.split(separator: " ").map(String.init)
+    return words.indices.map { index in
+      let followsDirection: Bool = ["to", "from"].contains(words[..<index].last { $0 != "the" })
+      let precedesNumber: Bool = words.dropFirst(index + 1).first?.last?.isNumber == true
+      return (followsDirection && !precedesNumber ? role(words[index]) : nil) ?? words[index]
+    }.joined(separator: " ")
   }
 }

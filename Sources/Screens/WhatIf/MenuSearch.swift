@@ -1,11 +1,22 @@
-/// Ranks the menu's items for a search, with the stems and synonyms of the course's search.
+internal import PromptLanguage
+
+/// Scores the menu's items for a search, with the stems and synonyms of the course's search.
 ///
 /// Unlike there, every word may be incomplete, so that `lo rep` finds lost replies.
 struct MenuSearch: Sendable {
+  struct Match {
+    let index: Int
+    var missingWords: [String]
+    /// Whether the words are the item's name, or the start of the name of a repair that is due.
+    let isNamed: Bool
+    var points: Int
+  }
+
   /// For each word, the items that have it and the points that it earns there.
   private var postings: [String: [(item: Int, points: Int)]] = [:]
 
-  private let tags: [String]
+  private let items: [MenuItem]
+  private let names: [String]
 
   /// The course's synonyms, and more for the verbs of faults, as stems.
   private static let synonyms: [(word: String, meaning: String)] =
@@ -28,7 +39,7 @@ struct MenuSearch: Sendable {
     }
 
   init(_ items: [MenuItem]) {
-    tags = items.map(\.tag)
+    (self.items, names) = (items, items.map { SearchTerms.words(in: $0.name).joined() })
     for (index, item) in items.enumerated() {
       for (text, points) in [
         (item.title, 8), (item.tag, 8), (item.keywords, 6),
@@ -41,11 +52,21 @@ struct MenuSearch: Sendable {
     }
   }
 
-  /// Returns the indices of the items that match the most words, and a page of weaker matches if they are few.
-  func matches(_ words: [String], preferring roles: [String]) -> (indices: [Int], isPartial: Bool) {
-    let significant: [String] = words.filter { !SearchTerms.ignoredWords.contains($0) }
-    var scores: [Int: (wordCount: Int, points: Int)] = [:]
-    for word in significant.isEmpty ? words : significant {
+  /// Returns the items that match any word, or all if there is none, in no particular order.
+  func matches(_ query: MenuQuery) -> [Match] {
+    let words: [String] = query.words
+    var sought: [String] = words.filter { !SearchTerms.ignoredWords.contains($0) }
+    if sought.isEmpty { sought = words }
+    let typedName: String = words.joined()
+    var matches: [Match] = items.indices.map { index in
+      let (name, isRepair): (String, Bool) = (names[index], items[index].isRepair)
+      let isNamed: Bool =
+        typedName.count > 2 && (isRepair ? name.hasPrefix(typedName) : name == typedName)
+      return Match(
+        index: index, missingWords: isNamed ? [] : sought, isNamed: isNamed,
+        points: isNamed && isRepair ? 10 : 0)
+    }
+    for word in sought {
       let stem: String = SearchTerms.stem(word)
       let synonyms: [String] = Self.synonyms.filter {
         $0.word == stem || word.count > 2 && $0.word.hasPrefix(word)
@@ -64,15 +85,17 @@ struct MenuSearch: Sendable {
         // An item is more likely about a word that it has twice.
         var points: Int = (all.max() ?? 0) + (all.count { $0 >= 6 } > 1 ? 1 : 0)
         // One or two letters match too much, except as the start of a command's name.
-        if words == [word], word.count <= 2, tags[item].hasPrefix(word) { points = 20 }
-        scores[item] = ((scores[item]?.wordCount ?? 0) + 1, (scores[item]?.points ?? 0) + points)
+        if words == [word], word.count <= 2, items[item].tag.hasPrefix(word) { points = 20 }
+        matches[item].points += points
+        matches[item].missingWords.removeAll { $0 == word }
       }
     }
-    for item in Set(roles.flatMap { postings[$0] ?? [] }.map(\.item)) { scores[item]?.points += 3 }
-    let mostWords: Int? = scores.values.map(\.wordCount).max()
-    let indices: [Int] = scores.sorted {
-      ($1.value.wordCount, $1.value.points, $0.key) < ($0.value.wordCount, $0.value.points, $1.key)
-    }.prefix(max(scores.values.count { $0.wordCount == mostWords }, 7)).map(\.key)
-    return (indices, mostWords ?? .max < significant.count)
+    // The roles after "to" or "from" only rank the matches.
+    let roles: [String] = query.operands.compactMap(\.roleWords.last)
+    for item in Set(roles.flatMap { postings[$0] ?? [] }.map(\.item)) { matches[item].points += 3 }
+    for item in items.indices where query.subject.client != nil && items[item].group == .clients {
+      matches[item].points += 1
+    }
+    return matches.filter { sought.isEmpty || $0.missingWords.count < sought.count }
   }
 }

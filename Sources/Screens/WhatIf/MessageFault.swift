@@ -44,6 +44,8 @@ struct MessageFault: Hashable, Sendable {
   var recipients: Recipients = .anyone
   var extent: Extent = .always
   var delay: Duration = .milliseconds(500)
+  /// How long a temporary fault lasts, if that was typed.
+  var period: Duration?
   /// The share of the messages that are lost or duplicated at random.
   var percent: Int = 33
 
@@ -62,7 +64,7 @@ struct MessageFault: Hashable, Sendable {
       switch extent {
       case .always: "always"
       case .once: "once"
-      case .temporary: "for \(world.outageTime.textInLargestUnit)"
+      case .temporary: "for \((period ?? world.outageTime).textInLargestUnit)"
       case .inOneView: "in view \(view(in: world)?.name ?? "")"
       case .atRandom: "\(percent)% at random"
       }
@@ -113,13 +115,18 @@ struct MessageFault: Hashable, Sendable {
   }
 
   func situation(in world: World) -> Situation {
-    let transfer: (request: Message.Kind, response: Message.Kind) = world.settings.protocol
-      .stateTransferKinds
-    if kind == .checkpoint { return extent == .always ? .fullLog : .checkpoint }
-    if kind == transfer.request || kind == transfer.response {
-      return .laggingReplica(world.lastBackup)
-    }
-    return kind?.role(in: world.settings.protocol) == .elect ? .viewChange : .request
+    kind.flatMap { Situation.needed(toSend: $0, isLasting: extent == .always, in: world) }
+      ?? .request
+  }
+
+  /// Returns the line without the fields that are left open.
+  func words(in world: World) -> String {
+    let isOpen: [Field: Bool] = [
+      .sender: sender == nil, .recipients: recipients == .anyone, .extent: extent == .always,
+    ]
+    return Field.allCases.filter { isOpen[$0] != true }.map { $0.label + text(of: $0, in: world) }
+      .joined()
+      + (verb == .delay ? " by \(delay.textInLargestUnit)" : "")
   }
 
   var explanation: String {
@@ -148,7 +155,7 @@ struct MessageFault: Hashable, Sendable {
       commandsForCopies($0, script.world, oneByOne: countsCommands)
     }
     if extent == .once, !forCopies.isEmpty {
-      script.add(forCopies)
+      script.ask(forCopies)
       return true
     }
     let fault: [Command] =
@@ -162,13 +169,9 @@ struct MessageFault: Hashable, Sendable {
     }
     let arisesAnyway: Bool =
       situation != .fullLog && (!forCopies.isEmpty || script.time { sendsMatch($1) } != nil)
-    if let situation, !arisesAnyway {
-      situation.setUp(fault, in: &script)
-    } else {
-      script.add(fault)
-    }
+    script.ask(fault, in: arisesAnyway ? nil : situation)
     if extent == .temporary {
-      script.add([.run(script.world.outageTime)])
+      script.add([.run(period ?? script.world.outageTime)])
       script.heal(patterns)
     }
     guard extent == .once else { return true }
@@ -228,7 +231,7 @@ struct MessageFault: Hashable, Sendable {
   }
 
   /// Nil if the messages carry no view, or if the next ballot of Multi-Paxos cannot be foreseen.
-  private func view(in world: World) -> View? {
+  func view(in world: World) -> View? {
     let name: ReplicationProtocol = world.settings.protocol
     guard let kind, kind != .checkpoint, !name.hasBallots,
       [.propose, .vote, .elect].contains(kind.role(in: name))
@@ -237,18 +240,6 @@ struct MessageFault: Hashable, Sendable {
     guard kind.role(in: name) == .elect, entered == requested else { return requested }
     return world.inFlight.contains { $0.message.kind == kind && $0.message.view == requested }
       ? requested : requested.next
-  }
-}
-
-extension Command {
-  /// The links and messages that a lasting fault of the menu affects.
-  var linkPattern: LinkPattern? {
-    switch self {
-    case .cut(let pattern), .lose(let pattern, _), .delay(let pattern, _), .holdLink(let pattern),
-      .duplicateLink(let pattern, _):
-      pattern
-    default: nil
-    }
   }
 }
 

@@ -1,14 +1,23 @@
 internal import Cells
 internal import Language
 internal import PBFT
-internal import Search
 package import Simulation
 
 /// The session that a question needs if the current cluster cannot answer it.
 package enum NewSession: Hashable, Sendable {
-  case cluster(Configuration, then: [Command])
-  /// The demo at this path, played to its last stop.
-  case endOfDemo(String)
+  case cluster(Configuration, PlannedQuestion)
+  case demo(path: String, words: String)
+
+  /// The request with which every new cluster starts.
+  package static let firstRequest: Command = .request(ClientID(0), .append(key: "x", value: "a"))
+
+  /// Returns the question that a cluster from the prompt or the Start tab asks; nil if it changes no setting.
+  package init?(_ configuration: Configuration, after current: Configuration) {
+    let settings: [Setting] = configuration.changedSettings(since: current)
+    guard !settings.isEmpty else { return nil }
+    self = .cluster(
+      configuration, PlannedQuestion(words: configuration.text(of: settings), settings: settings))
+  }
 }
 
 /// Enters and leaves the session of such a question.
@@ -17,25 +26,28 @@ extension Model {
   ///
   /// `remark` is added to the notice.
   package mutating func setUp(_ session: NewSession, remark: String) {
+    let before: (moment: Moment, world: World) = stateSnapshot
+    defer { refreshDerivedState(before) }
+    playback.hasEarlierSession = true
     let hints: String = "\(hint(.outcome)); \(hint(.earlierSession))\(remark)"
+    var question: AskedQuestion
     switch session {
-    case .cluster(_, let commands):
-      let before: (moment: Moment, world: World) = stateSnapshot
-      showNotice("this is a new cluster; \(hints)")
-      if !commands.isEmpty { performCommands(commands, explaining: notice?.text) }
-      refreshDerivedState(before)
-    case .endOfDemo:
+    case .cluster(_, let plan):
+      guard let performed = perform(plan) else { return }
+      question = performed
+      playback.hasOwnWork = !plan.ownIndices.isEmpty
+      let warning: String = plan.remark.map { "; " + $0 } ?? ""
+      let setUp: String = plan.commands.isEmpty ? "" : " (set-up: \(plan.commands.summary))"
+      showNotice("this is a new cluster\(warning); \(hints)\(setUp)")
+    case .demo(_, let words):
+      // With the demo's commands recorded ahead, a step or the outcome replays them.
       skipToLastStop()
-      showNotice("this is the end of the rule's demo; \(hints)")
+      question = AskedQuestion(words, after: 0, upTo: history.step, at: replica)
+      history.seek(0)
+      showNotice("this is the start of the rule's demo; \(hints)")
     }
-    playback.sessionSetUp = (history.step, history.faults)
-  }
-
-  /// Whether the latest question is the one for which this session was started.
-  var isAnsweringSessionsQuestion: Bool {
-    guard let setUp = playback.sessionSetUp, history.faults.allSatisfy(setUp.faults.contains)
-    else { return false }
-    return currentQuestion.map { $0.steps.upperBound <= setUp.lastStep } ?? true
+    (question.start, question.followUpStart, question.opensSession) = (0, 0, true)
+    history.store(question)
   }
 
   /// Replaces this session with an earlier one, and keeps the display preferences.

@@ -13,14 +13,27 @@ enum Situation: Hashable, Sendable {
   case startedViewChange
   /// A view change that must carry a request over.
   case viewChangeWithRequest
-  case checkpoint, fullLog
+  case checkpoint, fullLog, lostCheckpoints
   /// Two clients wait for a result.
   case twoRequests
+  case allClients
+  case requests(ClientID, count: Int)
+  /// The client has sent a request before the fault.
+  case pendingRequest(ClientID)
+  /// The client has had a result before the fault, and sends another request after it.
+  case secondRequest(ClientID)
   /// The replica is down while a request executes.
   case crash(ReplicaID)
   case crashAfterRequest(ReplicaID)
   case laggingReplica(ReplicaID)
+  /// The replica has been cut off while a request executed.
+  case cutOff(ReplicaID)
+  /// Another replica falls behind, and asks this one for the state.
+  case fetch(from: ReplicaID)
+  case alteredMessage(from: ReplicaID)
   case equivocation, impersonation
+  /// A title, and a template of the commands that follow the fault.
+  case lines(String, String)
 
   /// The moments at which a fault that needs no situation can happen; nil is now.
   static let timings: [Situation?] = [
@@ -33,6 +46,16 @@ enum Situation: Hashable, Sendable {
     case .request: "send a request"
     case .startedViewChange: "let the replacement of the \(primary) begin first"
     case .twoRequests: "let two clients send a request"
+    case .allClients: "let every client send a request"
+    case .requests(let id, let count):
+      "let \(id) send \(count == 1 ? "a request" : "\(count) requests")"
+    case .pendingRequest(let id): "let \(id) send a request first"
+    case .secondRequest(let id): "let \(id) get a result first, and send another request"
+    case .cutOff(let id): "cut \(id) off first, and execute a request"
+    case .fetch(let id): "let a replica fall behind, and fetch the state from \(id)"
+    case .alteredMessage(let id): "alter the digest in a message from \(id)"
+    case .lostCheckpoints: "lose the CHECKPOINTs, and fill the log"
+    case .lines(let title, _): title
     case .preparedRequest: "let every replica vote for a request first"
     case .answeredRequest: "let a request finish first"
     case .proposal: "let the \(primary) propose a request first"
@@ -55,7 +78,26 @@ enum Situation: Hashable, Sendable {
     prepare(&script)
     script.add(fault)
     switch self {
-    case .proposal, .preparedRequest, .answeredRequest, .startedViewChange, .crash: break
+    case .proposal, .preparedRequest, .answeredRequest, .startedViewChange, .crash, .cutOff,
+      .pendingRequest:
+      break
+    case .lines(_, let template): script.add(template: template)
+    case .allClients: script.add(script.world.newRequests(of: script.world.idleClients))
+    case .requests(let id, let count):
+      script.add(script.world.newRequests(of: Array(repeating: id, count: count)))
+    case .secondRequest(let id): script.add(script.world.newRequests(of: [id]))
+    case .lostCheckpoints:
+      let links: LinkPattern = LinkPattern(from: nil, to: nil, only: MessageFilter(.checkpoint))
+      Situation.fullLog.setUp([.cut(links)], in: &script)
+    case .fetch(let id): fetchState(from: id, &script)
+    case .alteredMessage(let id):
+      let links: LinkPattern = LinkPattern(from: .replica(id), to: nil)
+      script.ensureRequest()
+      script.run { !$0.inFlightMessages(matching: links, for: .drop).isEmpty }
+      script.add(
+        script.world.inFlightMessages(matching: links, for: .drop).prefix(1).map {
+          .alter(.number($0.id), .digest(.bogus))
+        })
     case .request, .crashAfterRequest: script.ensureRequest()
     case .twoRequests: script.add(script.world.requestsForEquivocation)
     case .crashAfterProposal: Situation.proposal.setUp([.crash(script.primary)], in: &script)
@@ -113,8 +155,34 @@ enum Situation: Hashable, Sendable {
       script.add([.crash(id)])
       script.ensureRequest()
       script.finishRequests()
+    case .cutOff(let id):
+      script.add([.cut(LinkPattern(from: .replica(id), to: nil, bothWays: true))])
+      script.ensureRequest()
+      script.finishRequests()
+    case .pendingRequest(let id) where !script.world.hasWaitingRequest(of: id):
+      script.add(script.world.newRequests(of: [id]))
+    case .secondRequest(let id):
+      Situation.pendingRequest(id).prepare(&script)
+      script.finishRequests()
     default: break
     }
+  }
+
+  /// A replica asks one source at first, so the others must not answer before `source` has.
+  private func fetchState(from source: ReplicaID, _ script: inout CommandScript) {
+    let others: [ReplicaID] = script.world.correctReplicas.filter { $0 != source }
+    guard let behind = others.last(where: { $0 != script.primary }) else { return }
+    Situation.laggingReplica(behind).setUp([], in: &script)
+    let (request, response): (Message.Kind, Message.Kind) = script.world.settings.protocol
+      .stateTransferKinds
+    let links: [LinkPattern] = others.filter { $0 != behind }.map {
+      LinkPattern(from: .replica(behind), to: .replica($0), only: MessageFilter(request))
+    }
+    script.add(links.map(Command.cut))
+    script.run {
+      $0.inFlight.contains { $0.from == .replica(source) && $0.message.kind == response }
+    }
+    script.heal(links)
   }
 
   private func replacePrimary(_ script: inout CommandScript) {

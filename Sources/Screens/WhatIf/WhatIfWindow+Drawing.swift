@@ -9,10 +9,7 @@ extension WhatIfWindow {
   func listContent(in scene: Scene) -> ListContent {
     let width: Int = min(max(scene.display.size.columns, minimumBigModeSize.columns) - 4, 88)
     var lines: [ListContent.Line] = []
-    for (index, item) in items.enumerated() {
-      if filter.isEmpty, let group = item.group, index == 0 || items[index - 1].group != group {
-        lines.append(.init(spans: [Span(group, Style(.label, .bold))], itemIndex: nil))
-      }
+    for index in items.indices {
       let isNear: Bool =
         abs(index - selectedItemIndex) <= max(scene.display.size.rows, minimumScreenSize.rows)
       lines.append(.init(spans: isNear ? line(index, width, scene) : [], itemIndex: index))
@@ -23,13 +20,17 @@ extension WhatIfWindow {
       : fields.count == 1
         ? ["← →: set-up  Tab: edit  0-9: replica  ", "← →: set-up  "]
         : ["Tab: edit  0-9: replica  "]
+    let enter: [String] =
+      if case .toggle = selectedItem?.effect { ["open or close  "] } else {
+        (hints + [""]).map { "apply  " + $0 }
+      }
     return ListContent(
       title: "What if"
         + (filter.isEmpty ? " (type a few letters to search)" : filter.titleSuffix(scene.glyphs))
-        + (isPartialMatch ? " (partial matches)" : ""),
+        + (listing.isSearch && !listing.isExact && !items.isEmpty ? " (partial matches)" : ""),
       lines: lines, selectedIndex: selectedItemIndex, detail: detail(scene, width),
       keyHints: firstFitting(
-        width - 2, (hints + [""]).map { scene.asciiIfNeeded("Enter: apply  \($0)Esc: close") }),
+        width - 2, enter.map { scene.asciiIfNeeded("Enter: \($0)Esc: close") }),
       minimumWidth: width, fillsHeight: true)
   }
 
@@ -46,11 +47,18 @@ extension WhatIfWindow {
           ]
         }
     }
-    var isAvailable: Bool = true
+    if case .toggle(let group) = item.effect {
+      let heading: String = "\(listing.openGroups.contains(group) ? "-" : "+") \(item.title)"
+      return [
+        Span(heading.leftAligned(width - item.tag.columns), Style(.label, .bold)),
+        Span(item.tag, .muted),
+      ]
+    }
+    var isAvailable: Bool = item.refusal == nil
     if index == selectedItemIndex {
       isAvailable = plan?.problem == nil
-    } else if case .commands(let commands) = item.effect, item.situation == nil {
-      isAvailable = commands.first.flatMap(scene.world.validationError) == nil
+    } else if isAvailable, item.situation == nil {
+      isAvailable = item.commands.first.flatMap(scene.world.validationError) == nil
     }
     let (mark, style): (String, Style) =
       item.isActive
@@ -71,7 +79,10 @@ extension WhatIfWindow {
   }
 
   private func detail(_ scene: Scene, _ width: Int) -> [[Span]] {
-    guard let item = selectedItem, let plan else { return [[Span(filter.noMatchMessage)]] }
+    guard let item = selectedItem, let plan else {
+      return [[Span(listing.problem ?? filter.noMatchMessage)]]
+    }
+    if case .toggle = item.effect { return [[Span(item.explanation)]] }
     var lines: [[Span]] = []
     if let setUp = plan.setUp {
       lines.append([
@@ -85,12 +96,11 @@ extension WhatIfWindow {
       lines.append([
         Span(": ", .label),
         Span(
-          plan.commands.isEmpty ? plan.lines.joined(separator: "; ") : plan.commands.summary,
+          [plan.opening ?? "", plan.commands.summary].filter { !$0.isEmpty }.joined(
+            separator: "; "),
           Style(.key)),
       ])
-      if let reason = item.lateStartReason {
-        lines.append([Span("starts later: \(reason)", .fault)])
-      }
+      if let remark = plan.question.remark { lines.append([Span(remark, .fault)]) }
     }
     guard case .messages(let fault) = item.effect else { return lines + [[Span(item.explanation)]] }
     // A narrow screen cuts the line itself off.
@@ -103,7 +113,7 @@ extension WhatIfWindow {
     let layout: ListWindowLayout = ListWindowLayout(content, in: context.layout.tabArea)
     if layout.detailRegion.contains(position) {
       let isOnSetUp: Bool = plan?.setUp != nil && position.y == layout.detailRegion.y
-      return isOnSetUp ? change(.setUp, by: 1, &context) : apply(&context)
+      return isOnSetUp ? change(.setUp, by: 1, &context) : click(line: selectedItemIndex, &context)
     }
     guard let row = layout.list.index(at: position), let index = content.lines[row].itemIndex else {
       return

@@ -27,8 +27,8 @@ struct BranchComparisonDrawing: Drawing {
     _ buffer: inout CellBuffer, _ region: Region, _ comparison: Comparison, scroll: Int
   ) {
     let branchNames = (
-      history.branches[comparison.left.branch].name,
-      history.branches[comparison.right.branch].name
+      scene.title(ofBranch: comparison.left.branch),
+      scene.title(ofBranch: comparison.right.branch)
     )
     let title =
       "\(branchNames.0) and \(branchNames.1), which split after step \(comparison.lastCommonStep)"

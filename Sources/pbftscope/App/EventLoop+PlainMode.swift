@@ -86,7 +86,7 @@ extension EventLoop {
   }
 
   /// Performs the side effect of an input line, such as saving or opening a file.
-  private mutating func perform(_ effect: UpdateEffect) {
+  mutating func perform(_ effect: UpdateEffect) {
     switch effect {
     case .save(let path): save(path)
     case .export(let path, let options):

@@ -12,17 +12,17 @@ internal import Terminal
 /// It reads input, updates the model, performs each `UpdateEffect`, autosaves the session and draws
 /// the next frame.
 struct EventLoop {
-  private typealias EarlierSession = (
-    model: Model, scenario: Scenario, overwritableFiles: OverwritableFiles
+  typealias EarlierSession = (
+    model: Model, scenario: Scenario, overwritableFiles: OverwritableFiles, journal: Journal?
   )
 
   var model: Model
   /// The scenario on which the current session is based.
-  private var scenario: Scenario
+  var scenario: Scenario
   /// The sessions that questions have replaced, the latest last.
-  private var earlierSessions: [EarlierSession] = []
+  var earlierSessions: [EarlierSession] = []
   /// The file to which the session is autosaved, if any.
-  private var journal: Journal?
+  var journal: Journal?
   /// The file given on the command line.
   ///
   /// Its folder is searched for demos.
@@ -37,7 +37,7 @@ struct EventLoop {
   var quitReason: QuitReason?
   /// The inputs that arrived during an export, to be handled after it.
   var deferredInputs: [Input] = []
-  private var overwritableFiles: OverwritableFiles
+  var overwritableFiles: OverwritableFiles
   private let autosaveFolder: StateFolder?
   private var solvedExercisesFile: SolvedExercisesFile?
   /// The SVG text of the last screenshot, and the names of the files that it was saved to.
@@ -54,7 +54,7 @@ struct EventLoop {
     self.journal = journal
     self.maxSteps = maxSteps
     self.overwritableFiles = overwritableFiles
-    autosaveFolder = journal == nil ? nil : StateFolder()
+    autosaveFolder = journal?.folder
     solvedExercisesFile = autosaveFolder.map { SolvedExercisesFile(in: $0) }
     if let solvedExercisesFile {
       self.model.scenarioLibrary.solvedExercises = solvedExercisesFile.solvedExercises
@@ -254,138 +254,5 @@ struct EventLoop {
     if let problem = journal?.lastWriteError {
       StandardStreams.writeMessage("pbftscope: the latest steps were not autosaved: \(problem)")
     }
-  }
-
-  mutating func save(_ path: String) {
-    let resolvedPath = SessionFile.absolutePath(of: path)
-    do throws(FileError) {
-      try SessionFile.save(
-        model, on: scenario, to: resolvedPath, mayReplace: overwritableFiles.contains(resolvedPath))
-      overwritableFiles.record(resolvedPath)
-      let stepCount = model.history.stepCount
-      model.showNotice(
-        "saved: \(path), \(pluralised(stepCount, "step")); pbftscope \(shellQuoted(path)) opens it"
-      )
-    } catch {
-      model.showFileError(error.message)
-    }
-  }
-
-  mutating func load(
-    _ path: String, toLine line: Int?, by read: SessionReadFunction = readWithoutScreen
-  ) {
-    guard let (autosaveNote, report) = replaceSession(path, toLine: line, by: read) else { return }
-    model.showNotice(
-      "loaded: \(path), step \(model.history.step) of \(model.history.end)\(autosaveNote)")
-    model.show(report: report.lines)
-  }
-
-  /// Replaces the current session with a demo, scenario or saved session, given by name or path.
-  mutating func open(_ name: String, by read: SessionReadFunction = readWithoutScreen) {
-    let path = resolveScenarioPath(name)
-    guard
-      access(SessionFile.absolutePath(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil
-        || name.contains(where: "./~".contains)
-    else {
-      return model.showFileError(
-        "there is no demo or file \(name); try `open 2-primary-crash`, or `demos` for a list")
-    }
-    guard let (autosaveNote, report) = replaceSession(path, toLine: nil, by: read) else { return }
-    let continueLessonHint = model.lesson == nil ? "" : "; \(model.hint(.nextLessonStop))"
-    model.showNotice("opened: \(path)\(continueLessonHint)\(autosaveNote)")
-    model.show(report: report.lines)
-  }
-
-  /// Replaces the current session with a new cluster of this configuration.
-  mutating func startCluster(_ configuration: Configuration) {
-    guard let autosaveNote = replaceSession(with: configuration) else { return }
-    model.showNotice("new cluster: \(configuration.text)\(autosaveNote)")
-  }
-
-  /// Starts the session that a question needs, and keeps the current one to return to.
-  mutating func ask(in session: NewSession) {
-    let sessions: [EarlierSession] = earlierSessions + [(model, scenario, overwritableFiles)]
-    let autosaveNote: String? =
-      switch session {
-      case .cluster(let configuration, _): replaceSession(with: configuration)
-      case .endOfDemo(let path):
-        replaceSession(resolveScenarioPath(path), toLine: nil, by: readWithoutScreen)?.autosaveNote
-      }
-    guard let autosaveNote else { return }
-    earlierSessions = sessions
-    model.setUp(session, remark: model.scenarioLibrary.isAutosaved ? "" : autosaveNote)
-  }
-
-  mutating func returnToEarlierSession() {
-    guard let earlier = earlierSessions.popLast() else { return }
-    let autosaveNote: String = closeJournal()
-    model.returnToSession(earlier.model, remark: autosaveNote)
-    (scenario, overwritableFiles) = (earlier.scenario, earlier.overwritableFiles)
-    journal?.restart(with: model, on: scenario)
-  }
-
-  /// Returns a note on whether the previous session was autosaved; nil if the cluster cannot start.
-  private mutating func replaceSession(with configuration: Configuration) -> String? {
-    do {
-      let loadedRun = try SessionFile.makeInitialRun(configuration, maxSteps)
-      let autosaveNote = closeJournal()
-      startSession(loadedRun, from: nil)
-      overwritableFiles = OverwritableFiles()
-      return autosaveNote
-    } catch {
-      model.showFileError("cannot start this cluster: \(error.description)")
-      return nil
-    }
-  }
-
-  /// Finishes the current session's autosave journal.
-  ///
-  /// Returns text that says whether the session was saved, for the caller to append to its next
-  /// notice. The text is empty if there is nothing to report.
-  private mutating func closeJournal() -> String {
-    _ = journal?.record(model, isLast: true)
-    if let journal { model.scenarioLibrary.isAutosaved = journal.lastWriteError == nil }
-    if let problem = journal?.lastWriteError {
-      return "; the latest steps were not autosaved: \(problem)"
-    }
-    return journal?.isFullySaved == true
-      ? "; the previous session is saved (pbftscope resume --list)" : ""
-  }
-
-  /// Replaces the current session with the contents of a file.
-  ///
-  /// Returns a note on whether the previous session was autosaved, and a report on replaying the
-  /// file. If the file cannot be loaded, the method shows an error, keeps the current session and
-  /// returns nil.
-  private mutating func replaceSession(
-    _ path: String, toLine line: Int?, by read: SessionReadFunction
-  ) -> (autosaveNote: String, report: ReplayReport)? {
-    let resolvedPath = resolveRenamedDemoPath(SessionFile.absolutePath(of: path))
-    let sourcePath = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
-    do throws(FileError) {
-      try SessionFile.rejectSpecialFile(resolvedPath)
-      let overwritableFilesIfSafe = OverwritableFiles([resolvedPath])
-      let loadedRun = try SessionFile.load(sourcePath, limit: maxSteps, toLine: line, by: read) {
-        FileCommand.load(path, toLine: $0).text
-      }
-      let autosaveNote = closeJournal()
-      startSession(loadedRun, from: path)
-      // A later save may overwrite this file only if nothing would be lost. The file must be a
-      // saved session (not a scenario) that has no comments and was replayed exactly and in full.
-      overwritableFiles =
-        loadedRun.isSafeToOverwrite && line == nil ? overwritableFilesIfSafe : OverwritableFiles()
-      return (autosaveNote, loadedRun.report)
-    } catch {
-      model.showFileError(error.message)
-      return nil
-    }
-  }
-
-  /// Switches to a newly opened scenario or session, and restarts autosaving if it is enabled.
-  private mutating func startSession(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
-    model.open(loadedRun.history, loadedRun.lesson)
-    model.openFilePath = file.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }
-    (scenario, earlierSessions) = (loadedRun.scenario, [])
-    journal?.restart(with: model, on: scenario)
   }
 }

@@ -27,7 +27,7 @@ extension Bench {
     _ name: String, _ model: inout Model, _ input: Input, _ scratch: ScratchFolder
   ) throws {
     guard let folder = StateFolder(["XDG_STATE_HOME": "\(scratch.path)/\(name)"]) else { return }
-    var journal = Journal(of: model, from: SessionFile.LoadedRun(model.history), in: folder)
+    let journal = Journal(of: model, from: SessionFile.LoadedRun(model.history), in: folder)
     var microsecondsPerWrite: [Double] = []
     for _ in 0..<1_000 {
       _ = model.update(input)

@@ -89,7 +89,7 @@ enum SessionFile {
     -> LoadedRun
   {
     var history = History(configuration, limit: limit)
-    _ = try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
+    _ = try history.perform(NewSession.firstRequest)
     return LoadedRun(history)
   }
 

@@ -12,7 +12,7 @@ internal import Screens
 ///
 /// A sync took 0.2 ms on an idle disk and 4 ms on a busy one; `pbftscope bench --only journal`
 /// measures the cost with and without it.
-struct Journal {
+final class Journal {
   /// A change in whether the journal can be written, to be reported to the user.
   enum StatusChange {
     /// Writing failed for the given reason, and will be retried.
@@ -21,9 +21,9 @@ struct Journal {
     case recovered
   }
 
-  private let folder: StateFolder
+  let folder: StateFolder
   private var writer = SessionWriter()
-  private var scenario: Scenario
+  private let scenario: Scenario
   /// The text to write first when the file is created: the scenario and any history loaded with it.
   ///
   /// It is nil once the file exists.
@@ -34,6 +34,9 @@ struct Journal {
   /// The error from the last attempt to write; nil if it succeeded.
   private(set) var lastWriteError: String?
   private var lastFailureTime = ContinuousClock.now
+  /// Whether the session held the user's own work when it was resumed.
+  var hasEarlierWork: Bool = false
+  private var mustBecomeNewest: Bool = false
   /// Whether data has been written but not yet synced to disk.
   private var needsSync = false
   private var lastSyncTime = ContinuousClock.now
@@ -45,7 +48,9 @@ struct Journal {
     self.folder = folder
     scenario = loadedRun.scenario
     folder.prune()
-    restart(with: model, on: scenario)
+    startNewFile()
+    let historyText: String = Self.text(takeNewLines(model))
+    initialFileText?.append(historyText)
   }
 
   /// Creates a journal that appends to the file from which the session was read.
@@ -61,16 +66,17 @@ struct Journal {
       program: PBFTScope.version)
   }
 
-  /// Starts a new journal for a newly opened session, and leaves the previous session's file
-  /// unchanged.
-  mutating func restart(with model: Model, on scenario: Scenario) {
-    self.scenario = scenario
-    startNewFile()
-    let historyText: String = Self.text(takeNewLines(model))
-    initialFileText?.append(historyText)
+  /// Makes this the session that `resume` opens, from the next call of `record` on.
+  func makeNewest() { mustBecomeNewest = true }
+
+  /// Deletes the file, unless it holds the user's own work; returns whether it did.
+  func removeIfOnlyViewed() -> Bool {
+    guard let file, StateFolder.isOnlyViewed(file.path) else { return false }
+    file.remove()
+    return true
   }
 
-  private mutating func startNewFile() {
+  private func startNewFile() {
     (file, pendingLines, writer) = (nil, [], SessionWriter())
     initialFileText = writer.fileHeader(scenario, program: PBFTScope.version)
   }
@@ -79,7 +85,7 @@ struct Journal {
   var isFullySaved: Bool { file != nil && pendingLines.isEmpty }
 
   /// Returns the journal lines for everything that happened since the last call.
-  private mutating func takeNewLines(_ model: Model) -> [String] {
+  private func takeNewLines(_ model: Model) -> [String] {
     writer.lines(model.history, reached: model.reachedLessonStops)
   }
 
@@ -92,7 +98,7 @@ struct Journal {
   /// Returns nil unless writing has just started to fail or has just recovered. After a failure the
   /// lines are kept, since a full disk may soon have space again. The write is retried once a
   /// second, and when `isLast` is true.
-  mutating func record(_ model: Model, isLast: Bool = false) -> StatusChange? {
+  func record(_ model: Model, isLast: Bool = false) -> StatusChange? {
     if file?.isDeleted == true {
       // The file was deleted, so write the whole session to a new one.
       startNewFile()
@@ -102,8 +108,10 @@ struct Journal {
       return nil
     }
     do throws(FileError) {
-      if !pendingLines.isEmpty { try append(pendingLines) }
-      pendingLines = []
+      if !pendingLines.isEmpty || mustBecomeNewest {
+        try append(pendingLines, isOwnWork: model.playback.hasOwnWork || hasEarlierWork)
+      }
+      (pendingLines, mustBecomeNewest) = ([], false)
       try sync(throttled: model.tickInterval != nil)
       defer { lastWriteError = nil }
       return lastWriteError == nil ? nil : .recovered
@@ -114,13 +122,13 @@ struct Journal {
     }
   }
 
-  private mutating func append(_ lines: [String]) throws(FileError) {
+  private func append(_ lines: [String], isOwnWork: Bool) throws(FileError) {
     if let file {
-      try file.append(Self.text(lines))
+      if isOwnWork { try folder.markAsOwnWork(file) }
+      if !lines.isEmpty { try file.append(Self.text(lines)) }
     } else {
       try folder.create()
-      let file = try folder.newJournal()
-      folder.prune()
+      let file = try folder.newJournal(isOwnWork: isOwnWork)
       do throws(FileError) {
         try file.append((initialFileText ?? "") + Self.text(lines))
       } catch {
@@ -131,11 +139,13 @@ struct Journal {
       }
       self.file = file
       initialFileText = nil
+      folder.prune()
     }
+    if let file, folder.contains(file) { file.touch() }
     needsSync = true
   }
 
-  private mutating func sync(throttled isThrottled: Bool) throws(FileError) {
+  private func sync(throttled isThrottled: Bool) throws(FileError) {
     guard needsSync, let file else { return }
     let now = ContinuousClock.now
     if isThrottled, lastSyncTime.duration(to: now) < .seconds(1) { return }

@@ -5,7 +5,7 @@ internal import Platform
 ///
 /// The lock is released when the process ends for any reason.
 final class JournalFile {
-  let path: String
+  private(set) var path: String
   /// The file's length in bytes after the last complete write.
   private(set) var length: Int
   private let descriptor: Int32
@@ -39,7 +39,12 @@ final class JournalFile {
     length = Int(status.st_size)
   }
 
-  deinit { if descriptor >= 0 { close(descriptor) } }
+  deinit {
+    guard descriptor >= 0 else { return }
+    // A child process that is just starting shares the lock, and closing would not release it.
+    flock(descriptor, LOCK_UN)
+    close(descriptor)
+  }
 
   private func lock() throws(FileError) {
     guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
@@ -117,6 +122,22 @@ final class JournalFile {
   var isDeleted: Bool {
     var status = stat()
     return fstat(descriptor, &status) == 0 && status.st_nlink == 0
+  }
+
+  /// Sets the modification time to now.
+  ///
+  /// The time that a write sets is too coarse to order two sessions that one key has touched.
+  func touch() {
+    var now: timespec = timespec()
+    clock_gettime(CLOCK_REALTIME, &now)
+    futimens(descriptor, [now, now])
+  }
+
+  func move(to newPath: String) throws(FileError) {
+    guard rename(path, newPath) == 0 else {
+      throw FileError("\(path) cannot be renamed: \(lastSystemError)")
+    }
+    path = newPath
   }
 
   /// Deletes the file.

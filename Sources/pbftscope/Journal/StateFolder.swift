@@ -6,8 +6,9 @@ internal import Platform
 struct StateFolder {
   let path: String
 
-  /// How many journals are kept.
+  /// How many journals with the user's own work are kept, and how many others.
   static let maxJournals = 20
+  private static let viewedEnding: String = "-viewed.pbft"
 
   /// Locates the folder; returns nil if neither `XDG_STATE_HOME` nor `HOME` is an absolute path.
   init?(_ environment: [String: String] = ProcessInfo.processInfo.environment) {
@@ -76,32 +77,52 @@ struct StateFolder {
   }
 
   /// Returns whether `name` is a journal's file name, such as `2026-03-09-141502-4711.pbft`,
-  /// optionally with a counter before the extension.
+  /// optionally with a counter and `-viewed` before the extension.
   ///
   /// Files with other names are never listed or pruned.
   private static func isJournal(_ name: String) -> Bool {
-    name.wholeMatch(of: #/\d{4}-\d\d-\d\d-\d{6}-\d+(?:-\d+)?\.pbft/#) != nil
+    name.wholeMatch(of: #/\d{4}-\d\d-\d\d-\d{6}-\d+(?:-\d+)?(?:-viewed)?\.pbft/#) != nil
+  }
+
+  /// Returns whether a journal is of a run that the user has only stepped through.
+  static func isOnlyViewed(_ path: String) -> Bool {
+    path.hasSuffix(viewedEnding) && isJournal(String(path.split(separator: "/").last ?? ""))
   }
 
   /// Creates a journal named after the current time and process ID.
-  func newJournal() throws(FileError) -> JournalFile {
+  func newJournal(isOwnWork: Bool) throws(FileError) -> JournalFile {
     let basePath = "\(path)/\(Self.formatTime(time(nil), "%Y-%m-%d-%H%M%S"))-\(getpid())"
     // Add a counter if needed, because one process can start several journals within a second.
-    var counter = 1
-    var path = basePath + ".pbft"
-    while access(path, F_OK) == 0 {
+    var (counter, stem): (Int, String) = (1, basePath)
+    while [".pbft", Self.viewedEnding].contains(where: { access(stem + $0, F_OK) == 0 }) {
       counter += 1
-      path = "\(basePath)-\(counter).pbft"
+      stem = "\(basePath)-\(counter)"
     }
-    let file = try JournalFile(creating: path)
-    JournalFile.syncFolder(self.path)
+    let file = try JournalFile(creating: stem + (isOwnWork ? ".pbft" : Self.viewedEnding))
+    JournalFile.syncFolder(path)
     return file
   }
 
-  /// Deletes all but the newest `maxJournals` journals; a journal that a running program has locked
-  /// is kept.
+  func contains(_ file: JournalFile) -> Bool {
+    file.path.hasPrefix(path + "/") || file.path.hasPrefix(SessionFile.absolutePath(of: path) + "/")
+  }
+
+  /// Renames the journal of a run that was only viewed, unless the user keeps it in another folder.
+  func markAsOwnWork(_ file: JournalFile) throws(FileError) {
+    guard Self.isOnlyViewed(file.path), contains(file)
+    else { return }
+    try file.move(to: file.path.dropLast(Self.viewedEnding.count) + ".pbft")
+    JournalFile.syncFolder(path)
+    prune()
+  }
+
+  /// Deletes all but the newest `maxJournals` journals of each kind; a journal that a running
+  /// program has locked is kept.
   func prune() {
-    for entry in journals.dropFirst(Self.maxJournals) {
+    let byKind: [Bool: [Entry]] = Dictionary(grouping: journals) {
+      $0.path.hasSuffix(Self.viewedEnding)
+    }
+    for entry in byKind.values.flatMap({ $0.dropFirst(Self.maxJournals) }) {
       guard let file = try? JournalFile(appendingTo: entry.path) else { continue }
       file.remove()
     }

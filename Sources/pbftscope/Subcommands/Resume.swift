@@ -10,7 +10,7 @@ struct Resume: ParsableCommand {
     abstract: "Continue the last session, even if pbftscope crashed.",
     discussion: """
       Every session is autosaved to a journal file in $XDG_STATE_HOME/pbftscope or ~/.local/state/pbftscope. \
-      The last \(StateFolder.maxJournals) journals are kept. Without a file, this command continues the newest session \
+      The last \(StateFolder.maxJournals) journals with your own commands or notes are kept, and as many others. Without a file, this command continues the newest session \
       that is not already open.
 
       EXAMPLE:
@@ -52,35 +52,7 @@ struct Resume: ParsableCommand {
     let preferences = try displayOptions.preferences()
     let limit = try validatedHistoryLimit(historyLimit)
     do {
-      let (journalFile, recoveredSession) = try recover(folder, limit, preferences)
-      guard let session = recoveredSession.loadedRun.session else {
-        throw noSessionError(journalFile.path)
-      }
-      if !plain {
-        let plainTextModeCommand =
-          "pbftscope resume --plain" + (file.map { " " + shellQuoted($0) } ?? "")
-        try preferences.requireTerminal(
-          "`\(plainTextModeCommand)` or `pbftscope run \(shellQuoted(journalFile.path)) --plain`")
-      }
-      let loadedRun = recoveredSession.loadedRun
-      var model = Model(
-        history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
-      model.showNotice("resumed the last session; you can quit with q and resume it again")
-      folder.prune()
-      let journal: Journal
-      if recoveredSession.isAppendable {
-        journal = Journal(
-          of: model, on: loadedRun.scenario, continuing: session, in: journalFile, folder)
-        model.show(report: recoveredSession.warnings)
-      } else {
-        journal = Journal(of: model, from: loadedRun, in: folder)
-        model.show(
-          report: recoveredSession.warnings + [
-            "the file is unchanged, and new steps go into a new journal"
-          ]
-        )
-      }
-      var eventLoop = EventLoop(model, on: loadedRun.scenario, journal: journal, maxSteps: limit)
+      var eventLoop: EventLoop = try makeEventLoop(folder, limit, preferences)
       if plain {
         try eventLoop.runPlainMode(reporting: preferences.settingsErrors)
       } else {
@@ -89,6 +61,43 @@ struct Resume: ParsableCommand {
     } catch let fileError as FileError {
       throw fail(fileError.message)
     }
+  }
+
+  /// Opens the session to resume, with the journal that continues it.
+  func makeEventLoop(_ folder: StateFolder, _ limit: Int, _ preferences: ResolvedPreferences) throws
+    -> EventLoop
+  {
+    let (journalFile, recoveredSession) = try recover(folder, limit, preferences)
+    guard let session = recoveredSession.loadedRun.session else {
+      throw noSessionError(journalFile.path)
+    }
+    if !plain {
+      let plainTextModeCommand =
+        "pbftscope resume --plain" + (file.map { " " + shellQuoted($0) } ?? "")
+      try preferences.requireTerminal(
+        "`\(plainTextModeCommand)` or `pbftscope run \(shellQuoted(journalFile.path)) --plain`")
+    }
+    let loadedRun = recoveredSession.loadedRun
+    var model = Model(
+      history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
+    model.showNotice("resumed the last session; you can quit with q and resume it again")
+    folder.prune()
+    let journal: Journal
+    if recoveredSession.isAppendable {
+      journal = Journal(
+        of: model, on: loadedRun.scenario, continuing: session, in: journalFile, folder)
+      model.show(report: recoveredSession.warnings)
+    } else {
+      journal = Journal(of: model, from: loadedRun, in: folder)
+      model.show(
+        report: recoveredSession.warnings + [
+          "the file is unchanged, and new steps go into a new journal"
+        ]
+      )
+    }
+    journal.hasEarlierWork = !StateFolder.isOnlyViewed(journalFile.path)
+    if recoveredSession.isAppendable { journal.makeNewest() }
+    return EventLoop(model, on: loadedRun.scenario, journal: journal, maxSteps: limit)
   }
 
   private func noSessionError(_ path: String) -> FileError {

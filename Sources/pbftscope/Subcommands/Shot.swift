@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Cells
 internal import Language
+internal import PBFT
 internal import Platform
 internal import Scenarios
 internal import Screens
@@ -71,15 +72,34 @@ struct Shot: ParsableCommand {
     let keys = try parseKeys()
     // Open the output first, so that a bad path fails before the possibly slow run.
     let outputFile = try output.map { try OutputFile($0, sparing: [file]) }
-    var model = try makeModel(theme)
+    let loadedRun = try SessionFile.loadOrExit(file)
+    var model = try makeModel(loadedRun, theme)
     try seekToRequestedStep(&model)
     model.show(chosenTab ?? model.tab, at: size)
-    for key in keys { _ = model.update(.key(key)) }
+    model = press(keys, in: model, on: loadedRun.scenario)
     model.finishHistoryScans()
     let text = ScreenshotFile.text(of: model, size, format)
     guard let outputFile else { return try LineWriter.print(text: text.dropLast()) }
     outputFile.write(text)
     try outputFile.finishAndReport()
+  }
+
+  /// Presses keys, which may open other sessions but write no file.
+  private func press(_ keys: [Key], in model: Model, on scenario: Scenario) -> Model {
+    var loop: EventLoop = EventLoop(
+      model, on: scenario, journal: nil, maxSteps: History.defaultLimit)
+    for key in keys {
+      var effect: UpdateEffect = loop.model.update(.key(key))
+      while effect != .none {
+        switch effect {
+        case .save, .export, .screenshot: loop.model.showFileError("`shot --keys` writes no files")
+        default: loop.perform(effect)
+        }
+        // The rest of a line such as `world n=7; crash R0` runs in the new session.
+        effect = loop.model.continueWork(until: .seconds(1)) { .seconds(0) }
+      }
+    }
+    return loop.model
   }
 
   private func outputFormat() throws -> ScreenshotFile.Format {
@@ -113,12 +133,11 @@ struct Shot: ParsableCommand {
     ("del", .delete),
   ]
 
-  /// Loads the file and advances it to the point to be shown.
+  /// Advances the run to the point to be shown.
   ///
   /// With `--stop N`, that is the Nth point at which the lesson waits for the user. Otherwise, a
   /// scenario plays to its end, and a saved session stays at its saved step.
-  private func makeModel(_ theme: Theme) throws -> Model {
-    let loadedRun = try SessionFile.loadOrExit(file)
+  private func makeModel(_ loadedRun: SessionFile.LoadedRun, _ theme: Theme) throws -> Model {
     StandardStreams.writeWarnings(loadedRun.report.lines, about: file)
     var model = Model(
       history: loadedRun.history, lesson: loadedRun.lesson, theme: theme,

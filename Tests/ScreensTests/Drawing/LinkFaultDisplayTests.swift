@@ -159,7 +159,8 @@ import Testing
       for word in ["partition", "partition 2"] {
         var driver = try ScreenDriver(replicas: replicaCount)
         driver.press(.character(Character("\(replicaIndex)")), .character("b"))
-        let index = try #require(driver.model.faultItems().firstIndex { $0.tag == word })
+        driver.type("halves")
+        let index = try #require(driver.menu?.items.firstIndex { $0.tag == word })
         driver.press(.down, times: index)
         driver.press(.enter)
         let network = NetworkSummary(driver.model.world)
@@ -172,7 +173,7 @@ import Testing
           network.partitionSides.map { $0.count(where: \.isReplica) }.max() ?? replicaCount
         #expect(largestSideSize < driver.model.world.settings.voteThresholds.quorum)
         driver.press(.character("b"))
-        #expect(driver.model.faultItems()[index].isActive)
+        #expect(driver.model.faultItems().contains { $0.tag == word && $0.isActive })
         let healIndex = try #require(driver.model.faultItems().lastIndex { $0.tag == "heal" })
         driver.press(.down, times: healIndex)
         driver.press(.enter)

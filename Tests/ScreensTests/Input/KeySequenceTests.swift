@@ -61,7 +61,7 @@ import Testing
     driver.press(.stepBack, times: 4)
     driver.press(.character("c"))
     #expect(
-      driver.shows(" crash-R0 step 6/6 ") && driver.shows("on a new branch, keeping the old one"))
+      driver.shows(" crash R0 step 6/6 ") && driver.shows("on a new branch, keeping the old one"))
     driver.press(.character("o"))
     #expect(driver.shows("main: branch 1 of 2") && driver.shows(" main step 9/9 "))
     #expect(driver.model.history.end == 9)
@@ -215,7 +215,7 @@ import Testing
     driver.press(.character(" "))
     #expect(
       driver.text.containsWords(
-        "the lesson continues on branch request-bob; your changes are on main (press o to switch)"))
+        "the lesson continues on a new branch; your changes are on main (press o to switch)"))
     #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branches.count == 2)
     // Going back and forward again must reuse the new branch.
     driver.press(.backspace)

@@ -28,7 +28,9 @@ extension Model {
       .shownDiagram
   }
 
-  func faultItems() -> [MenuItem] { WhatIfWindow(about: selection, in: self).items }
+  func faultItems() -> [MenuItem] {
+    WhatIfWindow(about: selection, in: self, opening: [.faults]).items
+  }
 
   func viewChangeLines(for words: [String]) -> [String]? {
     var tab = ViewChangeTab()

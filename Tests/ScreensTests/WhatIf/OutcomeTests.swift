@@ -78,7 +78,7 @@ import Testing
     ("", "O:corrupt R1\n:corrupt R2\nO", ["state of R1 is corrupted", "state of R2 is corrupted"]),
     ("", ":delay R0>alice 90s\n:delay REPLY *>* 90s\nO", ["alice gets a result after 90"]),
     ("", "eO", ["R0 proposes conflicting requests and then falls silent"]),
-    ("", "bsplit heal\nO", ["A partition separates", "the links are healed"]),
+    ("", "bsplits heal\nO", ["A partition separates", "the links are healed"]),
     ("", "cOnO", ["bob gets a result after 1", "with no view change"]),
     ("", "btwi vo\nO", ["R3 repeats its votes, but each sender's vote counts only once"]),
     (
@@ -112,7 +112,7 @@ import Testing
     (
       "", "bdelay commit\nO", ["29 messages are sent meanwhile; without faults it would be as many"]
     ),
-    ("", ":misbehave bob mute\n3cO", ["R3 has crashed, but"]),
+    ("", ":misbehave bob mute\nl3cO", ["R3 has crashed, but"]),
     (
       "n=10", "bquo\nO",
       ["(R5 has A, R8 has B)", "Why R5 and R8 disagree", "only Byzantine R0 and R1"]

@@ -1,4 +1,5 @@
 import Cells
+import GoldenSupport
 import Language
 import PBFT
 import Scenarios
@@ -8,17 +9,40 @@ import Testing
 @testable import Screens
 
 extension ScreenDriver {
-  /// Types one key for each character, with a line feed for Enter, and starts any cluster that is asked for.
+  /// Types one key for each character, with a line feed for Enter and ␛ for Esc.
   mutating func ask(_ keys: String) throws {
     for character in keys {
-      guard
-        case .askInNewSession(let session) = press(
-          character == "\n" ? .enter : .character(character)),
-        case .cluster(let configuration, _) = session
-      else { continue }
-      self = try ScreenDriver(configuration.text.replacing(" scheme=ideal", with: ""))
-      model.setUp(session, remark: "")
+      try perform(press(["\n": .enter, "␛": .escape][character] ?? .character(character)))
     }
+  }
+
+  /// Opens the cluster or the demo that a question needs.
+  mutating func perform(_ effect: UpdateEffect) throws {
+    guard case .askInNewSession(let session) = effect else { return }
+    switch session {
+    case .cluster(let configuration, _):
+      var history = History(configuration)
+      try history.perform(NewSession.firstRequest)
+      model.open(history, nil)
+    case .demo(let path, _): self = try Self.demo(path)
+    }
+    model.setUp(session, remark: "")
+  }
+
+  static func demo(_ path: String) throws -> ScreenDriver {
+    var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: Checkout.text(of: path))))
+    driver.resize(80, 24)
+    return driver
+  }
+
+  static func withRuleDemos() throws -> ScreenDriver {
+    var driver = try ScreenDriver("")
+    driver.model.scenarioLibrary.demos = Rule.allCases.map {
+      DemoFile(
+        name: $0.name, path: "demos/rules/\($0.name).pbft", title: "", lessonStopCount: 1,
+        kind: .rule)
+    }.filter { (try? Checkout.text(of: $0.path)) != nil }
+    return driver
   }
 
   var menu: WhatIfWindow? { model.window as? WhatIfWindow }

@@ -11,7 +11,7 @@ import Testing
   @Test(arguments: [
     ("2b", "crash R2"), ("b3", "crash R3"), ("bbackup dies", "crash R3"), ("bcrash r2", "crash R2"),
     ("2bleader crash", "crash R0"),
-    ("blose commit to r3", "cut COMMIT *>R3"), ("b2delay prepare", "delay PREPARE R2>* 500ms"),
+    ("blose comm to r3", "cut COMMIT *>R3"), ("b2delay prepare", "delay PREPARE R2>* 500ms"),
     ("bhold commits from r1", "hold every COMMIT R1>*"),
     ("blose commits to all but r3", "cut COMMIT *>R0 v0; cut COMMIT *>R1 v0; cut COMMIT *>R2 v0"),
     ("blose replies to bob always", "cut REPLY *>bob"), ("blose req", "drop each REQUEST *>*"),
@@ -39,7 +39,7 @@ import Testing
     driver.expectPhrases([commands])
   }
 
-  @Test(arguments: ["lose messages from r1 once", "falls behind", "split heal"])
+  @Test(arguments: ["lose messages from r1 once", "falls behind", "splits heal"])
   func `a temporary fault leaves an earlier one in force`(words: String) throws {
     var driver = try ScreenDriver("", "cut R1>R3")
     let faults = driver.model.world.networkFaults
@@ -61,6 +61,27 @@ import Testing
     #expect(!driver.shows("partial matches"))
     try driver.ask(" zebra")
     #expect(driver.shows("partial matches"))
+  }
+
+  @Test func `it starts with about twenty entries, and groups that open`() throws {
+    var driver = try ScreenDriver("")
+    driver.press(.character("b"), .end)
+    let closed = try #require(driver.menu?.items)
+    #expect(closed.count == 26 && closed.count { $0.prominence == .featured } == 20)
+    driver.press(.enter, .pageDown)
+    driver.expectPhrases(["the timeout does not double"])
+    driver.press(.pageUp, .left)
+    #expect(driver.menu?.items == closed)
+    for _ in 1...2 { try driver.click(on: "+ Clients") }
+    driver.expectPhrases(["- Clients", "client bob sends nothing"])
+  }
+
+  @Test(arguments: ["checkpoint", "reply", "vouch"])
+  func `entries for features that are off rank last`(word: String) throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("b" + word)
+    let rest = try #require(driver.menu?.items).drop { $0.prominence != .featureOff }
+    #expect(!rest.isEmpty && rest.allSatisfy { $0.prominence == .featureOff })
   }
 
   @Test func `a digit changes the replica and keeps the line`() throws {
@@ -111,7 +132,9 @@ import Testing
     #expect(driver.press(.enter) == .open("8.pbft"))
     driver.press(.escape)
     try driver.ask("bno commit")
-    #expect(driver.press(.enter) == .askInNewSession(.endOfDemo("c.pbft")))
+    #expect(
+      driver.press(.enter)
+        == .askInNewSession(.demo(path: "c.pbft", words: "there is no commit phase")))
     driver.press(.right, .enter)
     #expect(driver.commands == ["rule committed off"])
   }
@@ -131,7 +154,7 @@ import Testing
       let plan = item.plan(in: driver.model)
       guard plan.problem == nil, plan.effect == .none else { continue }
       var model = driver.model
-      model.ask(plan.commands, explanation: nil)
+      model.ask(plan.question)
       #expect(model.overlay == nil && model.history.step > before, "\(item.title)")
       #expect(
         try plan.lines.map { try Command(parsing: $0, in: Vocabulary(model.world.configuration)) }

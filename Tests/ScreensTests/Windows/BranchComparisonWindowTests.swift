@@ -13,12 +13,13 @@ import Testing
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
       try expectGolden(driver.render(columns, rows), "compare-\(columns)x\(rows)")
       let text = driver.render(columns, rows).text
-      #expect(text.contains("silence-R1 and main, which split after step 6"))
-      #expect(text.contains("≠") && text.contains("silence-R1"))
+      #expect(text.contains("silence R1 and crash R2, which split after step 6"))
+      #expect(text.contains("≠") && text.contains("silence R1"))
     }
     let wideScreenText = driver.render(120, 50).text
     let rows = wideScreenText.split(separator: "\n").map(String.init)
-    let replicaHeading = try #require(rows.first { $0.contains("┃ ") && $0.contains(" R1 ") })
+    let replicaHeading = try #require(
+      rows.first { $0.contains("┃ ") && $0.prefix(8).contains(" R1 ") })
     #expect(
       replicaHeading.contains("≠ R1") && replicaHeading.contains("≠◆ faulty"), "\(replicaHeading)")
     driver.press(.character("i"))

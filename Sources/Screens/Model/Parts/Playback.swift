@@ -1,6 +1,5 @@
 internal import Language
 internal import PBFT
-internal import Search
 
 /// The state of playback, stepping and scrubbing through the history.
 package struct Playback: Sendable {
@@ -21,10 +20,10 @@ package struct Playback: Sendable {
   /// Whether the mouse button is held on the timeline bar.
   var isScrubbing: Bool = false
   var undoLog: UndoLog = UndoLog()
-  /// The questions asked in this session, the latest last.
-  var questions: [AskedQuestion] = []
-  /// The set-up of the question for which this session was started; nil for any other session.
-  var sessionSetUp: (lastStep: Int, faults: [InjectedFault])?
+  /// Whether this session was opened for a question, and the program still holds the one before it.
+  var hasEarlierSession: Bool = false
+  /// Whether the user has done more than move through the run since it was opened.
+  package internal(set) var hasOwnWork: Bool = false
 
   var skippedEventsText: String { "\(pluralised(skippedEventCount, "routine event")) skipped" }
 }

@@ -86,17 +86,18 @@ struct RulesTab: TabDefinition {
     ) { tab, context, words in
       let scene: Scene = context.scene
       let menu: WhatIfWindow = WhatIfWindow(
-        about: .replica(scene.replica), in: scene, searching: words.joined(separator: " "))
-      let lines: [String] = menu.items.compactMap { item in
+        about: .replica(scene.replica), in: scene, searching: words.joined(separator: " "),
+        opening: MenuItem.Group.allCases)
+      let lines: [String] = menu.items.uniqued().compactMap { item in
         var bare: MenuItem = item
         bare.demoPath = nil
         let plan: MenuItem.Plan = bare.plan(in: scene)
-        return plan.problem != nil
+        return plan.problem != nil || plan.lines.isEmpty
           ? nil
-          : "\(item.tag.isEmpty ? "" : item.tag + ", ")\(item.text(in: scene.world)): "
+          : "\(item.tag.isEmpty ? "" : item.tag + ", ")\(item.words(in: scene.world)): "
             + plan.lines.joined(separator: "; ")
       }
-      return lines.isEmpty ? ["no available fault matches"] : lines
+      return lines.isEmpty ? [menu.listing.problem ?? "no available fault matches"] : lines
     },
     query(
       "invariants", needs: [.violations],
@@ -156,7 +157,7 @@ extension RulesDrawing {
       lines.append("disabled rules: \(disabledRules.map(\.name).joined(separator: ", "))")
     }
     return lines + scene.network.faultDescriptions
-      + history.faults.map { "`retract \($0.step)` takes back `\($0.commands.summary)`" }
+      + scene.faultsToTakeBack.map { "`retract \($0.step)` takes back `\($0.commands.summary)`" }
   }
 }
 

@@ -28,7 +28,7 @@ enum TimelineAction: TabAction {
       tab.selectedBranch = tree.rows[row].branch
     case .goToSelectedBranch where tab.selectedBranch == history.branch:
       context.notice = Notice(
-        "you are already on \(history.branches[tab.selectedBranch].name); End goes to its last step"
+        "you are already on \(context.scene.nameAndTitle(ofBranch: tab.selectedBranch)); End goes to its last step"
       )
     case .goToSelectedBranch: context.request(.goToBranch(tab.selectedBranch))
     case .selectBranch(let index, let step):

@@ -22,9 +22,9 @@ struct TimelineDrawing: ClickableDrawing {
     let innerRegion = region.inset(horizontally: 2)
     let (heading, below) = innerRegion.split(top: 1)
     let (list, rest) = below.split(top: min(tree.rows.count, max(below.rows - 5, 1)))
-    let nameWidths = tree.rows.map { history.branches[$0.branch].name.columns + $0.depth + 3 }
+    let nameWidths = tree.rows.map { scene.title(ofBranch: $0.branch).columns + $0.depth + 3 }
     // Keep the column wide enough for its heading even if all names are short.
-    let nameColumnWidth = min(max(nameWidths.max() ?? 0, 9), max(innerRegion.columns / 4, 12))
+    let nameColumnWidth = min(max(nameWidths.max() ?? 0, 9), max(innerRegion.columns * 2 / 5, 12))
     let (left, remainingRegion) = list.split(left: nameColumnWidth)
     let (right, middle) = remainingRegion.split(right: summaryWidth)
     let bars = middle.inset(right: 1)
@@ -135,7 +135,7 @@ struct TimelineDrawing: ClickableDrawing {
     let isCurrent = row.branch == history.branch
     let isSelected = row.branch == tab.selectedBranch
     let mark = Span((isCurrent ? text(glyphs.currentPosition) : " ") + " ", Style(.focus))
-    let name = history.branches[row.branch].name
+    let name = scene.title(ofBranch: row.branch)
     // Reduce the indent rather than truncate the name; the connecting lines still show the tree's
     // structure.
     let maxIndent = max(region.columns - 3 - name.columns, 0)
@@ -169,7 +169,7 @@ struct TimelineDrawing: ClickableDrawing {
     ]
   }
 
-  /// Returns the details of a branch: where it forked, how it ends, and the notes along it.
+  /// Returns the details of a branch: where it forked, how it ends, its notes and its questions.
   private func branchDetail(_ index: Int) -> [[Span]] {
     let history = history
     let branch = history.branches[index]
@@ -180,7 +180,8 @@ struct TimelineDrawing: ClickableDrawing {
     }
     var lines = [
       [
-        Span(branch.name, Style(.plain, .bold)), Span("  \(originText)", .label),
+        Span(scene.nameAndTitle(ofBranch: index), Style(.plain, .bold)),
+        Span("  \(originText)", .label),
         Span(
           ", ends at step \(branch.end) (\(summary.time.roundedSecondsText) s): "
             + formatter.summary(summary)),
@@ -194,6 +195,11 @@ struct TimelineDrawing: ClickableDrawing {
           Span("v ", Style(.key)),
           Span("compares branches"),
         ])
+    // A follow-up repeats its question, so only the last copy is listed.
+    let questions: [AskedQuestion] = zip(
+      branch.questions, branch.questions.dropFirst().map(\.start) + [.max]
+    )
+    .filter { !$0.words.isEmpty && $0.start != $1 }.map(\.0)
     for note in history.notes(along: history.path(of: index)) {
       let style = note.step == history.step ? Style(.lesson) : .plain
       lines.append([
@@ -201,5 +207,11 @@ struct TimelineDrawing: ClickableDrawing {
       ])
     }
     return lines
+      + questions.map {
+        [
+          Span("\($0.start + 1)".rightAligned(6) + "  what if: ", .label),
+          Span($0.words.escapingControlCharacters),
+        ]
+      }
   }
 }

@@ -60,7 +60,8 @@ extension TimelineDrawing {
         }
         ?? "the first branch"
       let currentBranchMarker = index == history.branch ? " (current)" : ""
-      return "\(branch.name)\(currentBranchMarker), \(originText), ends at step \(branch.end): "
+      return
+        "\(scene.nameAndTitle(ofBranch: index))\(currentBranchMarker), \(originText), ends at step \(branch.end): "
         + formatter.summary(tab.summary(of: index, in: scene))
     }
   }

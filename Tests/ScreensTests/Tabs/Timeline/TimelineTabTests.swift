@@ -45,7 +45,10 @@ import Testing
       let lastExecutedSequence =
         world.correctReplicas.map { world.replicas[$0.index].lastExecuted.number }.max() ?? 0
       let row = try #require(
-        rows.first { $0.contains(" \(branch.name) ") && ($0.contains("├") || $0.contains("└")) })
+        rows.first {
+          $0.contains(" \(driver.model.title(ofBranch: index)) ")
+            && ($0.contains("├") || $0.contains("└"))
+        })
       let statusFields = row.split(separator: " ").suffix(4).map(String.init)
       let safetyMark = world.violations.isEmpty ? "✓" : "!\(world.violations.count)"
       #expect(
@@ -75,7 +78,7 @@ import Testing
     driver.press(.enter)
     #expect(
       driver.model.history.branch == 0 && driver.model.history.step == driver.model.history.end)
-    #expect(driver.shows("main: branch 1 of "))
+    #expect(driver.shows("crash R2: branch 1 of "))
     driver.press(.left)
     #expect(driver.model.history.step == driver.model.history.end - 1)
     driver.press(.character("o"))
@@ -148,14 +151,15 @@ import Testing
     for number in 1...30 {
       driver.press(.left)
       driver.command("delay R0>R1 \(number)ms")
+      driver.command("name slow-link-\(number)")
       driver.press(.step, times: 3)
     }
     try #require(driver.model.history.branches.count == 31)
     for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       #expect(
-        driver.timelineTabText(columns, rows).contains(" delay-R0-30 "),
+        driver.timelineTabText(columns, rows).contains(" slow-link-30 "),
         "\(driver.timelineTabText(columns, rows))")
-      #expect(driver.timelineTabText(columns, rows).contains(" delay-R0-29 "))
+      #expect(driver.timelineTabText(columns, rows).contains(" slow-link-29 "))
     }
   }
 
@@ -175,7 +179,7 @@ import Testing
         == "silence-R1"
     )
     driver.press(.enter)
-    #expect(driver.shows("silence-R1: branch 3 of 3"), "\(driver.text)")
+    #expect(driver.shows("silence R1: branch 3 of 3"), "\(driver.text)")
   }
 
   @Test func `the user's notes on the selected branch are listed with their step numbers`() throws {
@@ -230,17 +234,16 @@ extension ScreenDriver {
   /// Returns the branch bars of the Timeline tab, parsed from the screen.
   func bars(_ columns: Int, _ rows: Int) -> [Bar] {
     let lines = render(columns, rows).text.split(separator: "\n", omittingEmptySubsequences: false)
-    let names = Set(model.history.branches.map(\.name))
+    let branches = model.history.branches
     guard let heading = lines.first(where: { $0.contains("branch ") && $0.contains(" exec") }),
       let originColumn = Array(heading).firstIndex(of: "0")
     else { return [] }
     return lines.enumerated().compactMap { y, line in
       let cells = Array(line)
-      let words = line.split(whereSeparator: { " ►●".contains($0) }).map(String.init)
-      // A long branch name may be truncated.
-      let name = words.compactMap { word in
-        names.first { $0 == word || word.hasSuffix("…") && $0.hasPrefix(word.dropLast()) }
-      }.first
+      let title = String(cells.prefix(originColumn))
+      let name = branches.indices.first { title.contains(" \(model.title(ofBranch: $0)) ") }.map {
+        branches[$0].name
+      }
       guard let name, line.contains(" v"), y < rows - 5, cells.count > originColumn,
         let start = cells.indices.first(where: { $0 >= originColumn && "├└".contains(cells[$0]) }),
         let end = cells.indices.last(where: { $0 > start && "┤●".contains(cells[$0]) })

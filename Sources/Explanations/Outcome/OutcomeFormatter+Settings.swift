@@ -1,0 +1,53 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Compares a run with the same commands under the default settings.
+extension OutcomeFormatter {
+  private typealias Run = SettingComparison.Run
+
+  func clause(_ comparison: SettingComparison) -> String {
+    let own: Configuration = comparison.actual.world.configuration
+    let defaults: Configuration = comparison.withDefaults.world.configuration
+    let settings: [Setting] = own.changedSettings.filter { !defaults.changedSettings.contains($0) }
+    let start: String = "with the default, \(defaults.text(of: settings)), "
+    let rejectedCount: Int = comparison.withDefaults.rejectedCommandCount
+    guard rejectedCount == 0 else {
+      return start + "\(rejectedCount) of the commands cannot be given"
+    }
+    let differences: [String] = differences(comparison.withDefaults, from: comparison.actual)
+    return differences.isEmpty
+      ? "this run shows no effect of \(own.text(of: settings)): \(start)the same commands take as long and send as many messages"
+      : start + "the same commands " + Array(differences.prefix(3)).joinedAsList()
+  }
+
+  /// Returns phrases such as "send 29 messages instead of 92", the most important first.
+  private func differences(_ other: Run, from actual: Run) -> [String] {
+    func count(_ verb: String, _ noun: String, _ number: (Run) -> Int) -> [String] {
+      number(other) == number(actual)
+        ? [] : ["\(verb) \(pluralised(number(other), noun)) instead of \(number(actual))"]
+    }
+    func time(_ verb: String, _ instant: (Run) -> Instant) -> [String] {
+      let texts: [String] = [other, actual].map { formatter.secondsText(instant($0)) }
+      return texts[0] == texts[1] ? [] : ["\(verb) \(texts[0]) instead of \(texts[1])"]
+    }
+    // Nothing else is comparable if fewer requests get a result.
+    guard other.resultCount == actual.resultCount else {
+      return count("give", "result", \.resultCount)
+    }
+    let total: [String] = time("take", \.lastResultTime)
+    let isSimilar: Bool = isWithinLatencySpread(
+      other.lastResultTime.microseconds - actual.lastResultTime.microseconds)
+    let main: [String] = [
+      count("use", "sequence number") {
+        $0.world.machines.map($0.world.lastExecuted).max()?.number ?? 0
+      },
+      count("make", "stable checkpoint", \.stableCheckpoints.count),
+      count("send", "result digest", \.digestReplyCount), isSimilar ? [] : total,
+      count("send", "message", \.messageCount),
+    ].flatMap(\.self)
+    return [main, total].first { !$0.isEmpty }
+      ?? time("give the first result after", \.firstResultTime)
+  }
+}

@@ -1,0 +1,142 @@
+import ArgumentParser
+import Cells
+import Foundation
+import Language
+import PBFT
+import Simulation
+import Testing
+import TmuxSupport
+
+@testable import Screens
+@testable import pbftscope
+
+/// The tests run one at a time, so that they leave a thread for those that wait for a terminal.
+@Suite(.serialized) struct `Questions lose no work` {
+  @Test func `browsing demos does not displace the user's own sessions`() throws {
+    let program = try JournalledProgram()
+    program.type(":note \"earlier\"\n:open again\ncO:note \"mine\"\n")
+    for _ in 0...StateFolder.maxJournals { program.type("bone-vote\nU") }
+    #expect(try program.stopAndResume().contains(#/note "mine"/#))
+    for _ in 0...StateFolder.maxJournals { program.type(":open one-vote\n ") }
+    #expect(try program.savedNotes() == ["earlier", "mine"])
+    #expect(program.folder.journals.count == StateFolder.maxJournals + 2)
+  }
+
+  @Test(arguments: ["cOb7\nOU", "b7\nU", "cb7\n", "c:open 2\n", "cb7\ncb5\nUU\nU"])
+  func `resume opens the session that was on screen`(keys: String) throws {
+    let program = try JournalledProgram()
+    program.type(keys)
+    try program.stopAndResume()
+  }
+
+  @Test(arguments: UInt64(1)...8)
+  func `after random questions, resume restores the screen's state and every note`(seed: UInt64)
+    throws
+  {
+    var random = SplitMix64(seed)
+    let program = try JournalledProgram()
+    let actions = [
+      "c", "2c", "e", "0r", "n", "O", "O", "U", "U", "U", "U\n", "lll", "h", "o", "blose new\n",
+      "bquor\n", "bold timest\n", "b5\n", "bbatch\n", "b3 rep\n", "bone-vote\n", ":set K=2\n",
+      ":open 2\n  ", ":open exercises/9\n ", " ",
+    ]
+    var notes: Set<String> = []
+    for round in 1...2 {
+      for index in 0..<Int.random(in: 5...20, using: &random) {
+        program.type(try #require(actions.randomElement(using: &random)))
+        program.loop?.model.overlay = nil
+        let history = try #require(program.loop?.model.history)
+        guard index % 3 == 0, history.note(at: history.step) == nil else { continue }
+        program.type(":note \"\(round).\(index)\"\n")
+        notes.insert("\(round).\(index)")
+      }
+      try program.stopAndResume()
+      #expect(try program.savedNotes().isSuperset(of: notes))
+    }
+  }
+
+  @Test(arguments: [
+    ("b 7 enter O", "7 replicas tolerate"), ("b 3 space r e p enter", "start of the rule's demo"),
+    ("b 7 enter U", "earlier cluster again"),
+  ])
+  func `the keys of a screenshot open and leave sessions`(keys: String, text: String) throws {
+    let screen = try Tmux.shell(
+      "'\(builtProgramPath("pbftscope"))' shot 1 --stop 1 --keys '\(keys)'")
+    #expect(screen.contains(text))
+  }
+}
+
+extension ProgramInTerminal {
+  @Test func `after SIGKILL, resume opens the cluster that U has returned to`() async throws {
+    let program = try await MirroredTerminal.launch()
+    let terminal = program.terminal
+    for (keys, text) in [
+      ("cO", "takes over"), ("b7\r", "new cluster;"), ("O", "7 replicas tolerate"),
+      ("U", "earlier cluster"),
+    ] {
+      try terminal.type(keys)
+      try await terminal.waitForText(text)
+    }
+    try program.kill()
+    try terminal.restart()
+    try terminal.runProgram("resume")
+    try await terminal.waitForText("resumed the last session")
+    try terminal.type("U")
+    try await terminal.waitForText("took back `crash R0`")
+  }
+}
+
+/// The program's event loop and journals, without a terminal.
+private final class JournalledProgram {
+  let home = NSTemporaryDirectory() + "pbftscope-" + UUID().uuidString
+  let folder: StateFolder
+  var loop: EventLoop?
+
+  init() throws {
+    folder = try #require(StateFolder(["XDG_STATE_HOME": home]))
+    let run = try SessionFile.makeInitialRun(Configuration(scheme: .ideal), History.defaultLimit)
+    let model = Model(history: run.history)
+    start(
+      EventLoop(
+        model, on: run.scenario, journal: Journal(of: model, from: run, in: folder),
+        maxSteps: History.defaultLimit))
+  }
+
+  deinit { try? FileManager.default.removeItem(atPath: home) }
+
+  private func start(_ newLoop: EventLoop) {
+    loop = newLoop
+    loop?.loadDemoList()
+  }
+
+  func type(_ keys: String) {
+    for key in keys {
+      let effect =
+        loop?.model.update(.key(key == "\n" ? .enter : .character(key))) ?? UpdateEffect.none
+      loop?.perform(effect)
+      loop?.writeJournal()
+    }
+  }
+
+  /// Stops without a last write, as SIGKILL does, and checks the session that `resume` opens.
+  @discardableResult
+  func stopAndResume() throws -> String {
+    func text() throws -> String {
+      try #require(loop.map { SessionFile.text(of: $0.model, on: $0.scenario) })
+    }
+    let (before, questions) = (try text(), loop?.model.history.branches.map(\.questions))
+    loop = nil
+    let command = try Resume.parse(["--plain"])
+    start(
+      try command.makeEventLoop(folder, History.defaultLimit, command.displayOptions.preferences()))
+    #expect(try text() == before && loop?.model.history.branches.map(\.questions) == questions)
+    return before
+  }
+
+  func savedNotes() throws -> Set<String> {
+    Set(
+      try folder.journals.flatMap {
+        try SessionFile.loadOrExit($0.path).history.branches.flatMap(\.notes).map(\.text)
+      })
+  }
+}
