@@ -1,0 +1,159 @@
+internal import Language
+internal import PBFT
+internal import Platform
+internal import Scenarios
+internal import Screens
+internal import Simulation
+
+/// Saves the session, and replaces it with another.
+extension EventLoop {
+  /// Each earlier session keeps its journal open, and macOS allows 256 open files.
+  private static let maxEarlierSessions: Int = 100
+
+  mutating func save(_ path: String) {
+    let resolvedPath = SessionFile.absolutePath(of: path)
+    do throws(FileError) {
+      try SessionFile.save(
+        model, on: scenario, to: resolvedPath, mayReplace: overwritableFiles.contains(resolvedPath))
+      overwritableFiles.record(resolvedPath)
+      let stepCount = model.history.stepCount
+      model.showNotice(
+        "saved: \(path), \(pluralised(stepCount, "step")); pbftscope \(shellQuoted(path)) opens it"
+      )
+    } catch {
+      model.showFileError(error.message)
+    }
+  }
+
+  mutating func load(
+    _ path: String, toLine line: Int?, by read: SessionReadFunction = readWithoutScreen
+  ) {
+    guard let (autosaveNote, report) = replaceSession(path, toLine: line, by: read) else { return }
+    model.showNotice(
+      "loaded: \(path), step \(model.history.step) of \(model.history.end)\(autosaveNote)")
+    model.show(report: report.lines)
+  }
+
+  /// Replaces the current session with a demo, scenario or saved session, given by name or path.
+  mutating func open(_ name: String, by read: SessionReadFunction = readWithoutScreen) {
+    let path = resolveScenarioPath(name)
+    guard
+      access(SessionFile.absolutePath(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil
+        || name.contains(where: "./~".contains)
+    else {
+      return model.showFileError(
+        "there is no demo or file \(name); try `open 2-primary-crash`, or `demos` for a list")
+    }
+    guard let (autosaveNote, report) = replaceSession(path, toLine: nil, by: read) else { return }
+    let continueLessonHint = model.lesson == nil ? "" : "; \(model.hint(.nextLessonStop))"
+    model.showNotice("opened: \(path)\(continueLessonHint)\(autosaveNote)")
+    model.show(report: report.lines)
+  }
+
+  /// Replaces the current session with a new cluster of this configuration.
+  mutating func startCluster(_ configuration: Configuration) {
+    let question: NewSession? = NewSession(configuration, after: model.world.configuration)
+    guard let autosaveNote = question.map({ ask(in: $0) }) ?? replaceSession(with: configuration)
+    else { return }
+    model.showNotice("new cluster: \(configuration.text)\(autosaveNote)")
+  }
+
+  /// Starts the session that a question needs, and keeps the current one to return to.
+  ///
+  /// Returns a note on whether the previous session was autosaved; nil if the new one cannot start.
+  @discardableResult
+  mutating func ask(in session: NewSession) -> String? {
+    let sessions: [EarlierSession] =
+      earlierSessions + [(model, scenario, overwritableFiles, journal)]
+    let autosaveNote: String? =
+      switch session {
+      case .cluster(let configuration, _): replaceSession(with: configuration)
+      case .demo(let path, _):
+        replaceSession(resolveScenarioPath(path), toLine: nil, by: readWithoutScreen)?.autosaveNote
+      }
+    guard let autosaveNote else { return nil }
+    earlierSessions = sessions.suffix(Self.maxEarlierSessions)
+    model.setUp(session, remark: model.scenarioLibrary.isAutosaved ? "" : autosaveNote)
+    return autosaveNote
+  }
+
+  mutating func returnToEarlierSession() {
+    guard let earlier = earlierSessions.popLast() else {
+      return model.showFileError(
+        "the earlier session is no longer open; see `pbftscope resume --list`")
+    }
+    var autosaveNote: String = closeJournal()
+    if !model.playback.hasOwnWork, journal?.removeIfOnlyViewed() == true { autosaveNote = "" }
+    model.returnToSession(earlier.model, remark: autosaveNote)
+    (scenario, overwritableFiles, journal) = (
+      earlier.scenario, earlier.overwritableFiles, earlier.journal
+    )
+    journal?.makeNewest()
+  }
+
+  /// Returns a note on whether the previous session was autosaved; nil if the cluster cannot start.
+  private mutating func replaceSession(with configuration: Configuration) -> String? {
+    do {
+      let loadedRun = try SessionFile.makeInitialRun(configuration, maxSteps)
+      let autosaveNote = closeJournal()
+      startSession(loadedRun, from: nil)
+      overwritableFiles = OverwritableFiles()
+      return autosaveNote
+    } catch {
+      model.showFileError("cannot start this cluster: \(error.description)")
+      return nil
+    }
+  }
+
+  /// Finishes the current session's autosave journal.
+  ///
+  /// Returns text that says whether the session was saved, for the caller to append to its next
+  /// notice. The text is empty if there is nothing to report.
+  private mutating func closeJournal() -> String {
+    _ = journal?.record(model, isLast: true)
+    if let journal { model.scenarioLibrary.isAutosaved = journal.lastWriteError == nil }
+    if let problem = journal?.lastWriteError {
+      return "; the latest steps were not autosaved: \(problem)"
+    }
+    return journal?.isFullySaved == true
+      ? "; the previous session is saved (pbftscope resume --list)" : ""
+  }
+
+  /// Replaces the current session with the contents of a file.
+  ///
+  /// Returns a note on whether the previous session was autosaved, and a report on replaying the
+  /// file. If the file cannot be loaded, the method shows an error, keeps the current session and
+  /// returns nil.
+  private mutating func replaceSession(
+    _ path: String, toLine line: Int?, by read: SessionReadFunction
+  ) -> (autosaveNote: String, report: ReplayReport)? {
+    let resolvedPath = resolveRenamedDemoPath(SessionFile.absolutePath(of: path))
+    let sourcePath = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
+    do throws(FileError) {
+      try SessionFile.rejectSpecialFile(resolvedPath)
+      let overwritableFilesIfSafe = OverwritableFiles([resolvedPath])
+      let loadedRun = try SessionFile.load(sourcePath, limit: maxSteps, toLine: line, by: read) {
+        FileCommand.load(path, toLine: $0).text
+      }
+      let autosaveNote = closeJournal()
+      startSession(loadedRun, from: path)
+      // A later save may overwrite this file only if nothing would be lost. The file must be a
+      // saved session (not a scenario) that has no comments and was replayed exactly and in full.
+      overwritableFiles =
+        loadedRun.isSafeToOverwrite && line == nil ? overwritableFilesIfSafe : OverwritableFiles()
+      return (autosaveNote, loadedRun.report)
+    } catch {
+      model.showFileError(error.message)
+      return nil
+    }
+  }
+
+  /// Switches to a newly opened scenario or session, and restarts autosaving if it is enabled.
+  private mutating func startSession(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
+    model.open(loadedRun.history, loadedRun.lesson)
+    model.openFilePath = file.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }
+    (scenario, earlierSessions) = (loadedRun.scenario, [])
+    journal = journal.map { Journal(of: model, from: loadedRun, in: $0.folder) }
+    journal?.makeNewest()
+  }
+}
