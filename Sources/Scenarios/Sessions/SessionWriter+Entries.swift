@@ -129,17 +129,14 @@ extension SessionWriter {
   // MARK: Questions, notes, lesson stops, breakpoints and watch expressions
 
   mutating func writeQuestions(of index: Int, _ history: History) {
-    let (old, new) = (branches[index].questions, history.branches[index].questions)
-    if old == new { return }
+    let changed: [AskedQuestion] = history.branches[index].questions(
+      notIn: branches[index].questions)
+    branches[index].questions = history.branches[index].questions
+    if changed.isEmpty { return }
     if cursor.branchID != branches[index].id {
       moveCursor(to: Cursor(branchID: branches[index].id, step: branches[index].endStep))
     }
-    let unchangedCount: Int = zip(old, new).prefix(while: ==).count
-    let written: Set<AskedQuestion> = Set(old[unchangedCount...])
-    lines += new[unchangedCount...].filter { !written.contains($0) }.map {
-      Session.Entry.question($0).text
-    }
-    branches[index].questions = new
+    lines += changed.map { Session.Entry.question($0).text }
   }
 
   mutating func writeNotes(of index: Int, _ history: History) {

@@ -79,3 +79,15 @@ extension History {
     return nil
   }
 }
+
+extension Branch {
+  /// Returns the questions that are new or changed since an earlier state of this branch.
+  package func questions(notIn earlier: [AskedQuestion]) -> [AskedQuestion] {
+    if earlier == questions { return [] }
+    let first: Int =
+      zip(earlier.indices, questions).first { earlier[$0] != $1 }?.0
+      ?? min(earlier.count, questions.count)
+    let known: Set<AskedQuestion> = Set(earlier[first...])
+    return questions[first...].filter { !known.contains($0) }
+  }
+}
