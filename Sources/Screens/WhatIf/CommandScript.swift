@@ -29,12 +29,32 @@ struct CommandScript {
     commands += newCommands
     return newCommands.flatMap { command in
       do throws(CommandError) {
+        try checkLength(of: command)
         return try world.perform(command)
       } catch {
         self.error = self.error ?? error
         return []
       }
     }
+  }
+
+  /// Rejects a long run, because the menu tries it after every key and cannot be interrupted.
+  private func checkLength(of command: Command) throws(CommandError) {
+    let (duration, goal): (Duration, Condition?)
+    switch command {
+    case .run(let time): (duration, goal) = (time, nil)
+    case .runUntil(let condition, let limit?): (duration, goal) = (limit, condition)
+    default: return
+    }
+    if let goal { try world.validate(goal) }
+    var copy: World = world
+    for _ in 0..<10 * world.trialStepLimit {
+      guard let due = copy.nextEvent?.due, due <= world.now + duration, goal.map(copy.holds) != true
+      else { return }
+      _ = try copy.perform(.step)
+    }
+    throw CommandError(
+      "`\(command.text)` has too many events for the menu", help: "give the commands at the prompt")
   }
 
   /// Adds the commands that the question is about, with any that bring a situation about.

@@ -119,7 +119,9 @@ extension MenuItem {
     guard let situation else { return plan([], nil) }
     let others: [String] = Situation.otherSettings(for: settings, in: base)
     let full: Plan = plan(others, situation)
-    guard full.problem == nil else { return plan([], nil) }
+    if full.problem != nil, case let bare = plan([], nil) {
+      return bare.problem == nil ? bare : full
+    }
     var chosen: Plan = acceptsSetUp ? full : plan([], nil)
     if !full.commands.isEmpty || !others.isEmpty {
       chosen.setUp = (others + [situation.title(in: Self.newWorld(base))]).joined(separator: ", ")

@@ -37,8 +37,8 @@ extension Model {
       question = performed
       playback.hasOwnWork = !plan.ownIndices.isEmpty
       let warning: String = plan.remark.map { "; " + $0 } ?? ""
-      let setUp: String = plan.commands.isEmpty ? "" : " (set-up: \(plan.commands.summary))"
-      showNotice("this is a new cluster\(warning); \(hints)\(setUp)")
+      let commands: String = plan.commands.isEmpty ? "" : " (commands: \(plan.commands.summary))"
+      showNotice("this is a new cluster\(warning); \(hints)\(commands)")
     case .demo(_, let words):
       // With the demo's commands recorded ahead, a step or the outcome replays them.
       skipToLastStop()

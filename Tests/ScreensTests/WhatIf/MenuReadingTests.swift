@@ -39,7 +39,7 @@ import Testing
     ("R7 crashes", "there is no replica R7"), ("r25 cra", "there is no replica R25"),
     ("lose comm to 9", "there is no replica R9"), ("delay commit 1,5s", "no comma"),
     ("delay commit -2s", "no sign"), ("n=3", "PBFT needs 4 to 16"), ("100", "4 to 16"),
-    ("20", "4 to 16"),
+    ("20", "4 to 16"), ("cut R0>*; load 1s; run 999s", "too many events"),
     ("crash r1 after 2s", "acts at once"), ("3 replicas crash", "the nearest entries"),
     ("r1 and r2 sile", "the nearest entries"), ("nobody verifies r2", "the nearest entries"),
     ("lose 1/3 of commits", "no slash"), ("crash all but r1", "nearest"),
