@@ -129,7 +129,7 @@ final class JournalFile {
   /// The time that a write sets is too coarse to order two sessions that one key has touched.
   func touch() {
     var now: timespec = timespec()
-    clock_gettime(CLOCK_REALTIME, &now)
+    timespec_get(&now, TIME_UTC)
     futimens(descriptor, [now, now])
   }
 
