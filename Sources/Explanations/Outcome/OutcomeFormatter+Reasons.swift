@@ -70,6 +70,9 @@ extension OutcomeFormatter {
 
   /// What the request lacks: before the view changes if they succeed, and else at the end.
   private var missing: String? {
+    // The diagnosis looks for the client's true timestamp, which these clients never send.
+    let fault: ClientFault? = report.requests.waiting.first.flatMap { world.fault(of: $0.client) }
+    if fault == .oldTimestamps || fault == .hugeTimestamp { return nil }
     func text(_ wait: Wait) -> String? {
       switch wait.missing.fact {
       // The faults have been named already.

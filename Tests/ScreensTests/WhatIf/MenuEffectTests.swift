@@ -112,4 +112,13 @@ import Testing
     try driver.ask(keys)
     driver.expectPhrases(answer)
   }
+
+  @Test(arguments: ["old-timestamps", "huge-timestamp"])
+  func `a request that was sent under another timestamp is not said to be missing`(fault: String)
+    throws
+  {
+    var driver = try ScreenDriver("", "misbehave bob \(fault)", "request bob append x 2")
+    let answer = driver.plainAnswer("outcome")
+    #expect(answer.contains("bob is left waiting") && !answer.contains("does not have"))
+  }
 }
