@@ -1,5 +1,12 @@
-internal import PBFT
-internal import Simulation
+package import PBFT
+package import Simulation
+
+/// Commands that have ended a wait in a trial run.
+package struct Remedy: Sendable {
+  package let commands: [Command]
+  /// The clients that were still waiting at the end of that run.
+  package let unhelpedClients: [ClientID]
+}
 
 /// Finds commands that end a stalled wait, by trying them.
 extension LookAhead {
@@ -27,7 +34,9 @@ extension LookAhead {
   }
 
   /// Tries the repair of each cause, then all repairs, and then a request or a timer besides.
-  mutating func remedy(for wait: Wait) throws(Unfinished) -> [Command] {
+  mutating func remedy(for wait: Wait, reaching target: TrialRun.Target) throws(Unfinished)
+    -> [Command]
+  {
     var (repairs, prompts): ([Command], [Command]) = ([], [])
     for command in (Reason(wait.reason.fact, wait.causes).remedies + wait.reason.remedies).uniqued()
     {
@@ -40,7 +49,7 @@ extension LookAhead {
       }
     }
     for command in repairs.prefix(4) {
-      if try ends(wait, after: [command]) { return [command] }
+      if try reaches(target, after: [command]) { return [command] }
     }
     prompts = Array(prompts.prefix(3))
     if case .phase(_, let n, _) = wait.goal, n > world.lastSequence,
@@ -50,18 +59,43 @@ extension LookAhead {
     }
     for prompt in [[]] + prompts.map({ [$0] }) {
       var commands: [Command] = allRepairs + prompt
-      guard try ends(wait, after: commands) else { continue }
+      guard try reaches(target, after: commands) else { continue }
       for command in commands.reversed() {
         let fewer: [Command] = commands.filter { $0 != command }
-        if try ends(wait, after: fewer) { commands = fewer }
+        if try reaches(target, after: fewer) { commands = fewer }
       }
       return commands
     }
     return []
   }
 
-  private mutating func ends(_ wait: Wait, after commands: [Command]) throws(Unfinished) -> Bool {
-    try run(towards: .goal(wait.goal), after: commands).ending == .reachedTarget
+  private mutating func reaches(_ target: TrialRun.Target, after commands: [Command])
+    throws(Unfinished) -> Bool
+  {
+    try run(towards: target, after: commands).ending == .reachedTarget
+  }
+
+  /// Finds commands that give every pending request its result, or else those of some client.
+  mutating func remedy(forClientsOf waits: [Wait]) throws(Unfinished) -> Remedy? {
+    let pending: [RequestName] = world.pendingRequests
+    let clients: [ClientID] = pending.map(\.client).uniqued()
+    func results(of client: ClientID) -> TrialRun.Target {
+      .allResults(pending.filter { $0.client == client })
+    }
+    guard let first = waits.first else { return nil }
+    let commands: [Command] = try remedy(for: first, reaching: .allResults(pending))
+    guard commands.isEmpty else { return Remedy(commands: commands, unhelpedClients: []) }
+    for wait in waits {
+      guard case .result(let name) = wait.goal else { continue }
+      let commands: [Command] = try remedy(for: wait, reaching: results(of: name.client))
+      guard !commands.isEmpty else { continue }
+      var unhelped: [ClientID] = []
+      for client in clients where try !reaches(results(of: client), after: commands) {
+        unhelped.append(client)
+      }
+      return Remedy(commands: commands, unhelpedClients: unhelped)
+    }
+    return nil
   }
 
   /// Puts first the causes that the remedy removes, and adds any rule or crash that it needs.

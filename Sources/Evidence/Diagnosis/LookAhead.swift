@@ -10,6 +10,7 @@ struct LookAhead: Sendable {
 
   private struct Plan: Hashable {
     let commands: [Command]
+    let healedLinkFaults: [Command]
     let target: TrialRun.Target
   }
 
@@ -20,15 +21,18 @@ struct LookAhead: Sendable {
 
   init(_ world: World) { self.world = world }
 
-  mutating func run(towards target: TrialRun.Target, after commands: [Command] = [])
+  mutating func run(
+    towards target: TrialRun.Target, after commands: [Command] = [],
+    healing linkFaults: [Command] = []
+  )
     throws(Unfinished) -> TrialRun.Result
   {
-    let plan: Plan = Plan(commands: commands, target: target)
+    let plan: Plan = Plan(commands: commands, healedLinkFaults: linkFaults, target: target)
     if let result = results[plan] { return result }
     guard eventBudget > 0 else { throw Unfinished() }
     var trial: TrialRun =
       unfinishedRuns.removeValue(forKey: plan)
-      ?? TrialRun(from: world, after: commands, towards: target)
+      ?? TrialRun(from: world, after: commands, healing: linkFaults, towards: target)
     guard let result = trial.advance(budget: &eventBudget) else {
       unfinishedRuns[plan] = trial
       throw Unfinished()
@@ -55,11 +59,11 @@ struct LookAhead: Sendable {
           view: result.view))
       if !result.hasWaited { (wait.isUnderWay, wait.causes) = (true, []) }
     case .idle, .outOfTime:
-      let commands: [Command] = findsRemedy ? try remedy(for: wait) : []
+      let commands: [Command] = findsRemedy ? try remedy(for: wait, reaching: .goal(wait.goal)) : []
       wait.forecast = .stalls(until: result.ending == .idle ? nil : result.time, remedy: commands)
       if !wait.isUnderWay { wait.causes = causes(of: wait) }
     }
-    return wait
+    return try keepingDecisiveCauses(of: wait)
   }
 
   /// Finds who can still supply the missing votes, each with as few repairs as possible.

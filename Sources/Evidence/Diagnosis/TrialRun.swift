@@ -5,9 +5,22 @@ internal import Simulation
 struct TrialRun: Sendable {
   enum Target: Hashable, Sendable {
     case goal(WaitGoal)
+    /// One of the requests gets its result; `triedViews` view changes have not helped so far.
+    case anyResult([RequestName], triedViews: Int)
+    case allResults([RequestName])
     /// Each of the missing votes arrives, or their recipient moves to a later view.
     case votes(MissingVotes)
     case time(Instant)
+
+    /// The nodes whose events can reach the target; nil if any can.
+    fileprivate var nodes: [Principal]? {
+      switch self {
+      case .goal(let goal): goal.node.map { [$0] }
+      case .anyResult(let names, _), .allResults(let names):
+        names.map { .client($0.client) }.uniqued()
+      case .votes, .time: nil
+      }
+    }
   }
 
   struct Result: Sendable {
@@ -22,6 +35,8 @@ struct TrialRun: Sendable {
     }
 
     var ending: Ending = .undecided
+    /// Whether the event limit ended the run while later view changes could still have helped.
+    var hasReachedLimit: Bool = false
     var time: Instant
     var view: View = View(0)
     var timeouts: [Forecast.Timeout] = []
@@ -36,12 +51,16 @@ struct TrialRun: Sendable {
   private var result: Result
   private let longestDelay: Duration
   /// The time before which the run decides nothing.
-  private let minimumEnd: Instant
+  private var minimumEnd: Instant
   private var end: Instant
   private var eventsLeft: Int
 
-  init(from start: World, after commands: [Command], towards target: Target) {
+  init(
+    from start: World, after commands: [Command] = [], healing linkFaults: [Command] = [],
+    towards target: Target
+  ) {
     var world: World = start.unobservedCopy
+    for fault in linkFaults { world.healLinkFault(fault) }
     let areAccepted: Bool = commands.allSatisfy { (try? world.perform($0)) != nil }
     let replicaCount: Int = world.cluster.replicaCount
     (self.world, self.target, result) = (world, target, Result(time: world.now))
@@ -53,7 +72,7 @@ struct TrialRun: Sendable {
       (world.inFlight.compactMap(\.due) + world.pendingTimers.map(\.due)).max() ?? world.now
     minimumEnd =
       switch target {
-      case .goal: lastDue + max(.seconds(60), longestWait.doubled(3))
+      case .goal, .anyResult, .allResults: lastDue + max(.seconds(60), longestWait.doubled(3))
       case .votes: world.now + longestWait.doubled(2)
       case .time(let time): time
       }
@@ -63,15 +82,16 @@ struct TrialRun: Sendable {
   /// Runs at most `budget` events and subtracts them; returns nil if the run is unfinished.
   mutating func advance(budget: inout Int) -> Result? {
     if hasReachedTarget { return finish(.reachedTarget) }
-    let node: Principal? = if case .goal(let goal) = target { goal.node } else { nil }
+    let nodes: [Principal]? = target.nodes
     while budget > 0 {
       // Most events need no inspection, and the simulator's own loop is much faster.
-      if result.hasWaited, let node {
+      if result.hasWaited, let nodes {
         let count: Int = world.processEvents(
-          notAt: node, dueBy: end, maxEvents: min(budget, eventsLeft))
+          notAt: nodes, dueBy: end, maxEvents: min(budget, eventsLeft))
         (budget, eventsLeft, result.time) = (budget - count, eventsLeft - count, world.now)
       }
       guard eventsLeft > 0 else {
+        result.hasReachedLimit = true
         return finish(result.time < minimumEnd ? .undecided : .outOfTime)
       }
       guard let event = world.nextEvent, let due = event.due else { return finish(.idle) }
@@ -80,8 +100,10 @@ struct TrialRun: Sendable {
         return finish(.outOfTime)
       }
       (budget, eventsLeft, result.time) = (budget - 1, eventsLeft - 1, max(due, result.time))
-      process(event, waitingAt: node)
-      if node == nil || node == event.node, hasReachedTarget { return finish(.reachedTarget) }
+      process(event, waitingAt: nodes?.first)
+      if nodes?.contains(where: { $0 == event.node }) ?? true, hasReachedTarget {
+        return finish(.reachedTarget)
+      }
     }
     return nil
   }
@@ -89,6 +111,8 @@ struct TrialRun: Sendable {
   private var hasReachedTarget: Bool {
     switch target {
     case .goal(let goal): goal.isMet(in: world)
+    case .anyResult(let names, _): names.contains { world.hasResult($0) }
+    case .allResults(let names): names.allSatisfy { world.hasResult($0) }
     case .votes(let votes):
       result.voters.count == votes.senders.count || votes.areObsolete(in: world)
     case .time: false
@@ -119,6 +143,7 @@ struct TrialRun: Sendable {
 
   private mutating func processTimeout(of id: ReplicaID) {
     let view: View = world.summary(of: id).view
+    let previousTimeout: Duration = world.currentTimeout(of: id)
     world.processOneEvent()
     let nextView: View = world.summary(of: id).view
     guard nextView > view else { return }
@@ -127,11 +152,17 @@ struct TrialRun: Sendable {
     // View changes can help until every replica has had its turn as primary, and the timeout has
     // outgrown the delays (§4.5.2).
     let timeout: Duration = world.currentTimeout(of: id)
-    if case .goal = target,
-      Set(result.timeouts.map(\.view)).count <= world.cluster.replicaCount
-        || timeout < longestDelay.doubled(3)
-    {
-      end = max(end, result.time + timeout.doubled(2))
+    var viewCount: Int = Set(result.timeouts.map(\.view)).count
+    switch target {
+    case .votes, .time: return
+    case .anyResult(_, let triedViews): viewCount += triedViews
+    case .goal, .allResults: break
+    }
+    let nextEnd: Instant = result.time + timeout.doubled(2)
+    if timeout > previousTimeout, timeout < longestDelay.doubled(3) {
+      (end, minimumEnd) = (max(end, nextEnd), max(minimumEnd, nextEnd))
+    } else if viewCount <= world.cluster.replicaCount {
+      end = max(end, nextEnd)
     }
   }
 
@@ -152,6 +183,10 @@ extension PendingEvent {
 }
 
 extension World {
+  fileprivate func hasResult(_ name: RequestName) -> Bool {
+    clients[name.client.index].outstandingRequest.map { $0.timestamp > name.timestamp } ?? true
+  }
+
   fileprivate var longestLinkDelay: Duration {
     networkFaults.reduce(configuration.mostLatency) { longest, fault in
       switch fault.command {

@@ -12,6 +12,8 @@ package struct Wait: Hashable, Sendable {
   package internal(set) var isUnderWay: Bool
   /// The faults and losses that have stopped something that is needed.
   package internal(set) var causes: [Reason]
+  /// The commands of faults that decide the wait, although no fact in ``reason`` shows them yet.
+  package internal(set) var furtherFaults: [Command] = []
   /// Nil if the look-ahead was not needed, is unfinished or ended undecided.
   package internal(set) var forecast: Forecast?
   /// The replicas that supplied a missing vote in a trial run.
@@ -35,6 +37,11 @@ package struct Wait: Hashable, Sendable {
         guard case .votedOtherwise(let id, let n) = $0.fact else { return true }
         return !goal.agrees(with: id, on: n, in: world)
       }
+    }
+    if case .result(let name) = goal, let fault = world.fault(of: name.client),
+      fault.changesTimestamps, reason.causes.isEmpty
+    {
+      furtherFaults = [.misbehaveClient(name.client, fault)]
     }
     isUnderWay = causes.isEmpty && finder.isUnderWay(reason)
   }

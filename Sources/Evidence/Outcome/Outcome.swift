@@ -9,45 +9,50 @@ package struct Outcome: Sendable {
     case violated(Violation)
     /// No waiting request has advanced for this long; nil if no event is left.
     case stalled(for: Duration?)
+    /// No waiting request has advanced for this long, and the look-ahead has reached its limit.
+    case undecided(after: Duration)
   }
 
   package let ending: Ending
   /// The simulation at the end.
   package let world: World
   package let report: RunReport
-  /// What is still awaited, with any remedy.
-  package let diagnosis: Diagnosis?
-  /// The slowest request in the same run without faults; nil if there is nothing to compare.
-  package internal(set) var withoutFaults: RequestTimes.Cost?
+  let votes: VoteLog
+  /// The step from which the run was left to itself.
+  let questionEnd: Int
+  /// The first few waits that remain.
+  package internal(set) var waits: [Wait] = []
+  package internal(set) var remedy: Remedy?
   /// The same commands under default settings, if the question is about a setting.
   package internal(set) var comparison: SettingComparison?
-  package let overlap: QuorumOverlap?
+
+  package var progress: RunProgress { report.progress }
 
   /// A violation from before the question, which the run has gone on from.
   package var earlierViolation: Violation? {
-    if case .violated = ending { nil } else { world.gravestViolation }
+    if case .violated = ending { nil } else { progress.violation }
   }
 
   /// The running, correct replicas that lack a request which another has executed.
-  package var laggingReplicas: [ReplicaID] {
-    world.correctReplicas.filter { world.lastExecuted(of: $0) < report.lastSequence }
-  }
+  package var laggingReplicas: [ReplicaID] { world.replicas(behind: progress.lastSequence) }
 
-  /// The time from the last event of a stalled run to the end of the stated period.
+  /// The time from the last event of a run without progress to the end of the stated period.
   package var remainingTime: Duration? {
-    guard case .stalled(let duration?) = ending, case let end = report.lastAdvance.time + duration,
-      end > world.now
-    else { return nil }
-    return Duration(microseconds: end.microseconds - world.now.microseconds)
+    switch ending {
+    case .stalled(let duration?), .undecided(let duration):
+      let end: Instant = progress.lastAdvance.time + duration
+      return end > world.now
+        ? Duration(microseconds: end.microseconds - world.now.microseconds) : nil
+    default: return nil
+    }
   }
 
-  package var remedy: [Command] { diagnosis?.waits.first?.remedy ?? [] }
-
-  /// The high watermark, if a quorum has executed up to it and so can accept nothing more (§4.3).
-  package var reachedHighWatermark: SequenceNumber? {
-    let full: [ReplicaSummary] = world.correctReplicas.map(world.summary).filter {
-      $0.lastExecuted == $0.watermarks?.upperBound
+  /// The results that the first few clients lack, or else what a lagging replica lacks.
+  var openGoals: [WaitGoal] {
+    let results: [WaitGoal] = progress.requests.waiting.prefix(3).map(WaitGoal.result)
+    guard results.isEmpty else { return results }
+    return laggingReplicas.prefix(1).map {
+      .phase(.executed, world.lastExecuted(of: $0).next, at: $0)
     }
-    return full.count >= world.cluster.quorum ? full.map(\.lastExecuted).max() : nil
   }
 }

@@ -8,8 +8,8 @@ package import Simulation
 package struct OutcomeTrial: Sendable {
   private indirect enum Stage: Sendable {
     case running
-    case diagnosing(Diagnosis, Outcome.Ending)
-    case comparing(FaultFreeRun, Outcome)
+    case lookingAhead(TrialRun, stalledFor: Duration)
+    case findingRemedy(LookAhead, Outcome)
     case comparingSettings(Outcome)
     case finished(Outcome)
   }
@@ -37,11 +37,13 @@ package struct OutcomeTrial: Sendable {
   private var awaitsRequest: Bool
   /// The pending requests may be past the reach of a fault that has just been injected, so the next one is followed too.
   private var awaitsNextRequest: Bool
-  /// The run goes on at least until this time, at which a diagnosis expects a result.
+  /// The run goes on at least until this time, at which a look-ahead expects a result.
   private var earliestEnd: Instant
   /// The last state that is worth showing if nothing of interest follows it.
   private var fallback: (world: World, report: RunReport)?
-  private let violationCount: Int
+  /// The state at the violation, or at the question if that came later.
+  private var stateAtViolation: (world: World, report: RunReport)?
+  private var lastCommandStep: Int = 0
 
   /// Everything since the question's latest follow-up belongs to the outcome, even if the cluster
   /// was at rest meanwhile.
@@ -57,7 +59,7 @@ package struct OutcomeTrial: Sendable {
     world = history.world(at: 0)
     world.useSignatureScheme(.ideal)
     (start, report) = (world, RunReport(from: world, following: nil))
-    (earliestEnd, violationCount) = (history.world.now, history.world.violations.count)
+    earliestEnd = history.world.now
     awaitsRequest = history.world.loadInterval != nil
     let requests: [RequestName] = awaitsRequest ? history.world.pendingRequests : []
     pending = requests.isEmpty ? nil : Set(requests)
@@ -76,21 +78,27 @@ package struct OutcomeTrial: Sendable {
         end(with: ending)
         break
       }
-    case .diagnosing(var diagnosis, let ending):
-      diagnosis.lookAhead(events: 10 * events)
-      stage = .diagnosing(diagnosis, ending)
-      guard diagnosis.isComplete else { break }
-      if case .stalled = ending, case .ends(let end)? = diagnosis.waits.first?.forecast,
-        end.time > earliestEnd
-      {
-        (earliestEnd, stage) = (end.time, .running)
-      } else {
-        conclude(ending, diagnosis)
+    case .lookingAhead(var trial, let duration):
+      var budget: Int = 10 * events
+      guard let result = trial.advance(budget: &budget) else {
+        stage = .lookingAhead(trial, stalledFor: duration)
+        break
       }
-    case .comparing(var run, var outcome):
-      let isOver: Bool = run.advance(events: events)
-      outcome.withoutFaults = run.cost
-      stage = isOver ? .finished(outcome) : .comparing(run, outcome)
+      if result.ending == .reachedTarget, result.time > earliestEnd {
+        (earliestEnd, stage) = (result.time, .running)
+      } else {
+        conclude(
+          result.hasReachedLimit ? .undecided(after: duration) : .stalled(for: duration),
+          mayNeedRemedy: result.ending != .undecided)
+      }
+    case .findingRemedy(var lookAhead, var outcome):
+      lookAhead.eventBudget = 10 * events
+      do throws(LookAhead.Unfinished) {
+        outcome.remedy = try lookAhead.remedy(for: outcome)
+        stage = .comparingSettings(outcome)
+      } catch {
+        stage = .findingRemedy(lookAhead, outcome)
+      }
     case .comparingSettings(var outcome):
       let isOver: Bool = outcome.comparison?.advance(events: events) ?? true
       stage = isOver ? .finished(outcome) : .comparingSettings(outcome)
@@ -108,21 +116,22 @@ package struct OutcomeTrial: Sendable {
     if world.step >= history.step, let ending = ending(beforeCommand: isCommand, next) {
       return ending
     }
-    if world.step == question?.followUpStart { earlierViolation = world.gravestViolation }
+    if world.step == question?.followUpStart { earlierViolation = report.progress.violation }
     if isCommand, startsReport { report = RunReport(from: world, following: nil) }
-    var before: World? = awaitsRequest ? world : nil
-    if case .alarm(let timer) = next, timer.name == .viewChange { before = world }
+    let before: World? = awaitsRequest ? world : nil
     let (events, findingCount): ([TraceEvent], Int) = (
-      history.advance(&world), report.findings.count
+      history.advance(&world), report.findingCount
     )
     if awaitsRequest, let before { startReport(ifRequestIn: events, before) }
     if awaitsNextRequest, world.step > history.step { followNextRequest(in: events) }
     if case .command(let command) = action { commands.append((world.now, command)) }
-    if isCommand || world.step == question?.end { questionEnd = world.now }
+    if isCommand || world.step == question?.end {
+      (questionEnd, lastCommandStep) = (world.now, world.step)
+    }
     votes.add(events, under: world.settings)
-    report.add(events, in: world, before: before)
+    report.add(events, in: world)
     if world.step >= history.step {
-      updateFallback(hasNewFinding: report.findings.count > findingCount)
+      updateFallback(hasNewFinding: report.findingCount > findingCount)
     }
     return nil
   }
@@ -160,122 +169,80 @@ package struct OutcomeTrial: Sendable {
 
   /// The first violation is often a precursor of a fork, so the run looks further for that.
   private mutating func updateFallback(hasNewFinding: Bool) {
-    if hasNewViolation {
-      if fallback?.world.gravestViolation != world.gravestViolation { fallback = (world, report) }
-    } else if !isAnswered || world.step < question?.end ?? 0 {
+    if let violation = report.progress.violation, violation != earlierViolation,
+      violation != stateAtViolation?.report.progress.violation
+    {
+      stateAtViolation = (world, report)
+    }
+    if !isAnswered || world.step < question?.end ?? 0 {
       fallback = nil
-    } else if fallback == nil || hasNewFinding || report.lastAdvance.step == world.step {
+    } else if fallback == nil || hasNewFinding || report.progress.lastAdvance.step == world.step {
       fallback = (world, report)
     }
-  }
-
-  private var hasNewViolation: Bool {
-    world.violations.count > violationCount
-      && world.gravestViolation != history.world.gravestViolation
   }
 
   private mutating func ending(beforeCommand: Bool, _ next: PendingEvent?) -> Outcome.Ending? {
     // A command that was recorded for this instant belongs to the question.
     if beforeCommand, world.now == history.world.now { return nil }
-    if let fork = world.gravestViolation, fork.invariant == .agreement, fork != earlierViolation {
+    if let fork = report.progress.violation, fork.invariant == .agreement, fork != earlierViolation
+    {
       return .violated(fork)
     }
     guard world.step >= question?.end ?? 0 else { return nil }
-    if isAnswered, hasSettled {
-      if !hasNewViolation { fallback = nil }
+    if isAnswered, world.hasSettled(upTo: report.progress.lastSequence) {
+      fallback = nil
       return .settled
     }
     guard let due = next?.due else {
       return world.step < history.end && !isAnswered
         ? nil : isAnswered ? .settled : .stalled(for: nil)
     }
-    let end: Instant = max(report.lastAdvance.time + Self.stallTime, earliestEnd)
+    let end: Instant = max(report.progress.lastAdvance.time + Self.stallTime, earliestEnd)
     guard due > end, isAnswered || !report.requests.isComplete else { return nil }
     return isAnswered
       ? .settled
       : .stalled(
-        for: Duration(microseconds: end.microseconds - report.lastAdvance.time.microseconds))
-  }
-
-  private var hasSettled: Bool {
-    let isLoaded: Bool = world.loadInterval != nil
-    guard isLoaded || !world.hasImminentMessage else { return false }
-    for id in world.correctReplicas where world.lastExecuted(of: id) < report.lastSequence {
-      return false
-    }
-    return isLoaded
-      || world.isAtRest && world.replicaGoal(in: world.clusterView) == nil
-        && world.inFlight.allSatisfy(\.isHeld)
-        && (world.settings.idleInterval != nil
-          || !world.pendingTimers.contains { $0.name == .viewChange })
+        for: Duration(
+          microseconds: end.microseconds - report.progress.lastAdvance.time.microseconds))
   }
 
   private mutating func end(with ending: Outcome.Ending) {
+    if let violated = stateAtViolation, let violation = report.progress.violation,
+      violation != earlierViolation
+    {
+      // If only a lemma has failed, the results that follow belong to the outcome.
+      let end: (world: World, report: RunReport)? =
+        violation.invariant.severity == .lemma && ending == .settled ? fallback : violated
+      if let end { (world, report) = end }
+      return conclude(.violated(violation), mayNeedRemedy: false)
+    }
     if let fallback { (world, report) = fallback }
-    if let violation = world.gravestViolation, violation != earlierViolation {
-      return conclude(.violated(violation), nil)
+    guard case .stalled(let duration?) = ending else {
+      return conclude(ending, mayNeedRemedy: true)
     }
-    report.forgetViolation()
-    var goal: WaitGoal? = report.requests.waiting.first.map(WaitGoal.result)
-    for id in world.correctReplicas
-    where goal == nil && world.lastExecuted(of: id) < report.lastSequence {
-      goal = .phase(.executed, world.lastExecuted(of: id).next, at: id)
-    }
-    guard let goal else { return conclude(ending, nil) }
-    stage = .diagnosing(Diagnosis(.goal(goal), of: world, findsRemedies: findsRemedies), ending)
+    stage = .lookingAhead(TrialRun(pastStallOf: report.progress, in: world), stalledFor: duration)
   }
 
-  private mutating func conclude(_ ending: Outcome.Ending, _ diagnosis: Diagnosis?) {
+  private mutating func conclude(_ ending: Outcome.Ending, mayNeedRemedy: Bool) {
     var outcome: Outcome = Outcome(
-      ending: ending, world: world, report: report, diagnosis: diagnosis, overlap: overlap)
+      ending: ending, world: world, report: report, votes: votes,
+      questionEnd: min(max(history.step, lastCommandStep), world.step))
     if let defaults, world.violations.isEmpty, world.loadInterval == nil {
       outcome.comparison = SettingComparison(
         commands, from: start, defaults: defaults,
         endingIn: questionEnd...max(questionEnd, world.now))
-      return stage = .comparingSettings(outcome)
     }
-    let workload: [RepeatedRun.TimedCommand] = commands.filter(\.command.isWorkload)
-    let names: [RequestName] = report.requests.answered.map(\.name)
-    guard workload.count < commands.count, ending == .settled, !names.isEmpty else {
-      return stage = .finished(outcome)
-    }
-    stage = .comparing(
-      FaultFreeRun(
-        from: start, workload: workload, measuring: names, until: world.now + Self.stallTime),
-      outcome)
-  }
-
-  /// The overlap behind the violation, or else behind an equivocation or the newest re-proposal.
-  private var overlap: QuorumOverlap? {
-    if let violation = world.gravestViolation {
-      return votes.overlaps(at: violation.sequence, in: world).first {
-        $0.isFailure || $0.subject == .conflictingProposals
-      }
-    }
-    let recent: [QuorumOverlap] = votes.votes.keys.sorted().suffix(100).flatMap {
-      votes.overlaps(at: $0, in: world)
-    }
-    .filter { $0.second.step > report.startStep && $0.first.digest != Batch.null.digest }
-    return recent.first { $0.subject == .conflictingProposals }
-      ?? (report.requests.isComplete ? recent.last : nil)
+    if mayNeedRemedy { outcome.waits = Diagnosis(.goals(outcome.openGoals), of: world).waits }
+    stage = findsRemedies ? .findingRemedy(LookAhead(world), outcome) : .comparingSettings(outcome)
   }
 }
 
-extension World {
-  /// Whether no client waits, no message is about to arrive, and no view change is under way.
-  package var isAtRest: Bool {
-    !hasImminentMessage && clients.allSatisfy { $0.outstandingRequest == nil }
-      && !clusterView.isChanging
-  }
-
-  /// The requests that clients have sent or queued, and that have no result yet.
-  fileprivate var pendingRequests: [RequestName] {
-    clients.flatMap { client in
-      ([client.outstandingRequest].compactMap(\.self) + client.pipelinedRequests.map(\.request)).map
-      { RequestName($0) }
-        + client.queue.indices.map {
-          RequestName(client.id, Timestamp(client.lastTimestamp.number + $0 + 1))
-        }
+extension LookAhead {
+  fileprivate mutating func remedy(for outcome: Outcome) throws(Unfinished) -> Remedy? {
+    guard outcome.ending == .settled, let wait = outcome.waits.first else {
+      return try remedy(forClientsOf: outcome.waits)
     }
+    let commands: [Command] = try addingForecast(to: wait, findsRemedy: true).remedy
+    return commands.isEmpty ? nil : Remedy(commands: commands, unhelpedClients: [])
   }
 }

@@ -57,7 +57,13 @@ private final class OverlapFinder {
         where other != id && second.view == first.view
           && (second.digest, second.mismatchedDigest) != (first.digest, first.mismatchedDigest)
         {
-          return overlap(.disagreement(id, other), first, second)
+          var pair: QuorumOverlap = overlap(.disagreement(id, other), first, second)
+          pair.laterExecutions = [(id, first), (other, second)].compactMap { id, earlier in
+            executions.first {
+              $0.id == id && $0.quorum.view > earlier.view && $0.quorum.digest != earlier.digest
+            }?.quorum
+          }
+          return pair
         }
       }
     }
@@ -98,15 +104,15 @@ private final class OverlapFinder {
       }
       guard let vote = earlier.last(where: { $0.digest == start.proposals[n] }) ?? earlier.last
       else { continue }
-      let pair: QuorumOverlap = overlap(
+      var pair: QuorumOverlap = overlap(
         .viewChange(keeps: vote.digest == start.proposals[n], vote.digest), quorum(like: vote),
         start.quorum)
       // The new view may also order the request anew, without having heard of the old proposal.
-      let isOrderedAnew: Bool =
-        vote.digest == start.proposals[n]
-        ? pair.shared.isEmpty
-        : votes.contains { $0.view >= start.quorum.view && $0.digest == vote.digest }
-      return isOrderedAnew ? nil : pair
+      if vote.digest == start.proposals[n] { return pair.shared.isEmpty ? nil : pair }
+      pair.isOrderedAnew = votes.contains {
+        $0.view >= start.quorum.view && $0.digest == vote.digest
+      }
+      return pair
     }
     return nil
   }

@@ -66,6 +66,10 @@ package struct QuorumOverlap: Hashable, Sendable {
   package let isGuaranteed: Bool
   /// The disabled rules that can have let the quorums decide differently.
   package var disabledRules: [Rule] = []
+  /// Whether a request that the new view has dropped was then proposed again at the same place.
+  package var isOrderedAnew: Bool = false
+  /// What the two replicas executed in later views, in place of what they had prepared.
+  package var laterExecutions: [Quorum] = []
 
   /// The replicas that have themselves voted in both quorums.
   package var shared: [ReplicaID] {

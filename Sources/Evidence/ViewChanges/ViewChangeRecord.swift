@@ -323,18 +323,20 @@ extension NewView {
 extension ViewChangeRecord {
   /// Returns the view numbers that occur in the events.
   ///
-  /// `all` is in ascending order. `latest` is the highest view that a replica requested or entered.
-  /// If no replica has changed views, `latest` is the highest view in any message, even a forged
-  /// one.
-  package static func views(in pastEvents: some Sequence<TraceEvent>) -> (
-    all: [View], latest: View?
-  ) {
+  /// `all` is in ascending order. `latest` is the highest view that a replica requested or entered,
+  /// other than the `byzantine` ones. If there is none, it is the highest view in any event.
+  package static func views(in pastEvents: some Sequence<TraceEvent>, byzantine: [ReplicaID] = [])
+    -> (
+      all: [View], latest: View?
+    )
+  {
     var mentionedViews: Set<View> = []
     var highestStartedView: View?
     for traceEvent in pastEvents {
       switch traceEvent.kind.unwrappingTwin {
-      case .observed(_, .view(let view, _, _)):
+      case .observed(.replica(let id), .view(let view, _, _)):
         mentionedViews.insert(view)
+        if byzantine.contains(id) { break }
         highestStartedView = max(highestStartedView ?? view, view)
       case .send(_, let message, _, _, _), .receive(_, let message, _, _, _),
         .drop(_, let message, _, _, _), .alter(_, let message, _, _, _):

@@ -131,7 +131,8 @@ package struct ViewChangeTable: Sendable {
   /// If that change has not begun, the table shows the latest view change instead. Before the first
   /// view change, the table is a preview. `pastEvents` holds the view-change events so far.
   package init(of requestedView: View?, _ pastEvents: ArraySlice<TraceEvent>, in world: World) {
-    let recordedViews: (all: [View], latest: View?) = ViewChangeRecord.views(in: pastEvents)
+    let recordedViews: (all: [View], latest: View?) = ViewChangeRecord.views(
+      in: pastEvents, byzantine: world.machines.filter(world.isFaulty))
     views = recordedViews.all.filter { $0 > View(0) }
     let shownView: View? = [requestedView, recordedViews.latest, views.last].compactMap(\.self)
       .first(

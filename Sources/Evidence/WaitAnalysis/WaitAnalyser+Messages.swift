@@ -37,6 +37,13 @@ extension WaitAnalyser {
   ) -> Reason {
     let fact: Reason.Fact = absence(of: expected(kind, from, to, message, for: n))
     let linkFault: Reason? = blockedByLinkFault(kind, from, to, message, for: n)
+    // A message that no fault has stopped was delivered, and was on the disk.
+    if case .replica(let id) = to, world.hasAmnesia(id), case .replica(let sender) = from,
+      world.firstActiveFault(of: sender) == nil, linkFault == nil,
+      case .message(_, _, _, .copy(.unknown, _)) = fact
+    {
+      return Reason(.lostDisk(id), [blockedByCrash(of: from) ?? resend()])
+    }
     if case .replica(let sender) = from,
       let senderFault = blockedByCrash(of: from)
         ?? blockedByFault(of: sender, kind, for: n, message, to: to)

@@ -6,6 +6,9 @@ extension WaitAnalyser {
   /// Returns a client's outstanding request, if it has one, with the reason why it waits.
   func waitingRequest(of client: Client) -> WaitingRequest? {
     guard let request = client.outstandingRequest else { return nil }
+    if let reason = whyTimestampDiffers(request, client) {
+      return WaitingRequest(request: request, reason: reason)
+    }
     var analyser: WaitAnalyser = self
     analyser.request = request
     return WaitingRequest(

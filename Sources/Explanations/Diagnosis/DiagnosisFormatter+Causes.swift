@@ -17,33 +17,21 @@ extension DiagnosisFormatter {
 
   /// Returns all causes in full, all in brief, and then ever fewer; empty if there is no cause.
   func causeTexts(of wait: Wait) -> [String] {
-    causeTexts(wait.causes.map(\.fact), separator: "; ")
-  }
-
-  func causeTexts(_ facts: [Reason.Fact], separator: String) -> [String] {
-    guard !facts.isEmpty else { return [] }
+    let facts: [Reason.Fact] = wait.causes.map(\.fact)
+    let further: [String] = wait.furtherFaults.map(FaultFormatter(formatter: formatter).clause)
+    guard !facts.isEmpty || !further.isEmpty else { return [] }
     let sides: [[Principal]] =
       facts.contains { $0.topic == .cut }
       ? NetworkSummary(world).partitionSides.map { $0.map(\.principal) } : []
     let groups: [CauseGroup] = facts.map { group(of: $0, sides) }
-    let clauses: [(full: String, brief: String)] = groups.uniqued().map { group in
-      describe(group, zip(facts, groups).filter { $1 == group }.map(\.0), sides)
-    }
+    let clauses: [(full: String, brief: String)] =
+      further.map { ($0, $0) }
+      + groups.uniqued().map { group in
+        describe(group, zip(facts, groups).filter { $1 == group }.map(\.0), sides)
+      }
     let briefs: [String] = clauses.map(\.brief).uniqued()
-    return [clauses.map(\.full).uniqued().joined(separator: separator)]
-      + (1...briefs.count).reversed().map { briefs.prefix($0).joined(separator: separator) }
-  }
-
-  /// Returns whether naming one of two causes makes it needless to name the other.
-  func isSameCause(_ first: Reason.Fact, _ second: Reason.Fact) -> Bool {
-    let sides: [[Principal]] = NetworkSummary(world).partitionSides.map { $0.map(\.principal) }
-    let shared: CauseGroup = group(of: first, sides)
-    guard shared == group(of: second, sides) else { return false }
-    return switch (shared, first, second) {
-    case (.crashes, _, _), (.recoveries, _, _): first == second
-    case (.messages, .message(let kind, _, _, _), .message(let other, _, _, _)): kind == other
-    default: true
-    }
+    return [clauses.map(\.full).uniqued().joined(separator: "; ")]
+      + (1...briefs.count).reversed().map { briefs.prefix($0).joined(separator: "; ") }
   }
 
   private func group(of fact: Reason.Fact, _ sides: [[Principal]]) -> CauseGroup {

@@ -77,7 +77,11 @@ extension EventFormatter {
 
   /// Infers which protocol rule caused an event that does not record a rule itself.
   private func rule(behind kind: TraceEvent.Kind, among stepEvents: [TraceEvent]) -> Rule? {
-    switch kind {
+    let isRestart: Bool = stepEvents.contains { if case .restart = $0.kind { true } else { false } }
+    return switch kind {
+    // A restarted replica takes up what its disk holds, and decides nothing new.
+    case .send(_, .viewChange, _, _, _) where isRestart: .durableView
+    case .send where isRestart, .timerSet where isRestart, .observed(_, .view) where isRestart: nil
     // The rule for a resent message is that of the STATUS or timer which caused it.
     case .send where stepEvents.first.map { kind.isResend(after: $0.kind) } == true: nil
     case .send(_, .reply(let reply), _, _, _) where reply.kind != .committed:
@@ -101,7 +105,7 @@ extension EventFormatter {
       isActive
         ? firstAppliedRule([.newViewQuorum, .newViewComputed], among: stepEvents)
           ?? .newViewComputed
-        : firstAppliedRule([.join, .timeout], among: stepEvents) ?? .timeout
+        : firstAppliedRule([.join, .timeout], among: stepEvents) ?? timeoutRule(among: stepEvents)
     // The rules of the other timers say what happens when they expire.
     case .timerSet(_, .viewChange, _):
       firstAppliedRule([.newViewTimer, .timerOnRequest, .pendingWaits], among: stepEvents)
@@ -111,6 +115,14 @@ extension EventFormatter {
     case .timerStopped(_, let name): name == .viewChange ? .timerStops : nil
     default: nil
     }
+  }
+
+  /// Returns the rule for timeouts, unless the step is known to have none.
+  private func timeoutRule(among stepEvents: [TraceEvent]) -> Rule? {
+    let hasTimeout: Bool = stepEvents.contains {
+      if case .timerFired(_, .viewChange) = $0.kind.unwrappingTwin { true } else { false }
+    }
+    return hasTimeout || stepEvents.isEmpty ? .timeout : nil
   }
 
   private func rule(forExpiryOf name: TimerName) -> Rule {
@@ -134,7 +146,8 @@ extension EventFormatter {
     case .reply: firstAppliedRule([.requestFresh], among: stepEvents) ?? .executeInOrder
     case .checkpoint: .checkpointInterval
     case .viewChange:
-      firstAppliedRule([.join, .resend, .timeout, .statusHelps], among: stepEvents) ?? .timeout
+      firstAppliedRule([.join, .resend, .timeout, .statusHelps], among: stepEvents)
+        ?? timeoutRule(among: stepEvents)
     case .newView: .newViewQuorum
     case .status: .resend
     case .fetch: firstAppliedRule([.bodyHeld], among: stepEvents) ?? .stateTransfer

@@ -22,6 +22,13 @@ extension OutcomeFormatter {
       : start + "the same commands " + Array(differences.prefix(3)).joinedAsList()
   }
 
+  /// Two runs draw different latencies, so a difference within their spread says nothing.
+  private func isWithinLatencySpread(_ microseconds: Int) -> Bool {
+    let spread: Int =
+      world.configuration.mostLatency.microseconds - world.configuration.leastLatency.microseconds
+    return abs(microseconds) <= 3 * spread / 2
+  }
+
   /// Returns phrases such as "send 29 messages instead of 92", the most important first.
   private func differences(_ other: Run, from actual: Run) -> [String] {
     func count(_ verb: String, _ noun: String, _ number: (Run) -> Int) -> [String] {

@@ -3,130 +3,112 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Puts an outcome into at most three sentences: the result, its reasons, and its cost or remedy.
+/// Puts an outcome into words: the result, its causes once they are known, and any remedy.
 ///
 /// This is a class so that unoptimised closures do not copy the simulation.
 package final class OutcomeFormatter {
   let outcome: Outcome
+  let causes: OutcomeCauses?
   let report: RunReport
   let world: World
   let formatter: EventFormatter
 
-  package init(_ outcome: Outcome) {
-    (self.outcome, report, world) = (
-      outcome, outcome.report, outcome.report.stateAtViolation ?? outcome.world
-    )
+  package init(_ outcome: Outcome, _ causes: OutcomeCauses? = nil) {
+    (self.outcome, self.causes, report, world) = (outcome, causes, outcome.report, outcome.world)
     formatter = EventFormatter(outcome.world, usesRoundedTimes: true)
   }
 
-  package var sentences: [String] {
-    [[result], reasons, consequences].filter { !$0.isEmpty }.map {
-      world.asSentence($0.joined(separator: "; "))
+  /// The result, the reasons and the consequences, as far as there are any.
+  package var paragraphs: [String] {
+    let reasons: [String] = causes.map { CauseFormatter($0, self).sentences } ?? []
+    return [[result] + sequel, earlierViolation + reasons + comparison, remedy].filter {
+      !$0.isEmpty
+    }.map {
+      $0.map(world.asSentence).joined(separator: " ")
     }
   }
 
   /// The first sentence, as a clause.
   package var result: String {
+    let waiting: [Principal] = report.requests.waiting.map { .client($0.client) }
+    let count: Int = report.requests.answered.count
+    let start: String = count == 0 ? "" : "after \(pluralised(count, "result")) "
     switch outcome.ending {
-    case .violated(let violation):
-      return (violation.invariant == .agreement ? "" : "the invariant ")
-        + formatter.sentence(violation)
+    case .violated(let violation): return sentence(violation)
     case .stalled(let duration):
-      let clients: [Principal] = report.requests.waiting.map { .client($0.client) }
-      let count: Int = report.requests.answered.count
       return (outcome.earlierViolation == nil ? "safe, but " : "")
-        + (count == 0 ? "" : "after \(pluralised(count, "result")) ")
-        + "\(clause(clients, "are", "is")) left waiting, and "
+        + "\(start)\(waiting.with("are", "is")) left waiting, and "
         + (duration.map { "no request advances for \($0.microseconds / 1_000_000) s" }
           ?? "no event is pending")
+    case .undecided(let duration):
+      return
+        "undecided: \(start)\(waiting.with("wait")) for \(duration.microseconds / 1_000_000) s without progress, and the look-ahead ends at its limit"
     case .settled:
-      let answered: [RequestName] = report.requests.answered.map(\.name)
-      guard let cost = report.requests.slowest else {
+      let (view, starts): (String, [(view: View, event: TraceEvent)]) = (
+        formatter.label(outcome.progress.view), outcome.progress.viewStarts
+      )
+      guard let last = report.requests.answered.last else {
         return
-          "no request is waiting, and the cluster \(startedViews.isEmpty ? "stays in" : "moves to") \(formatter.label(report.view))"
+          "no request is waiting, and the cluster \(starts.isEmpty ? "stays in" : "moves to") \(view)"
       }
-      let clients: [Principal] = answered.map { .client($0.client) }
-      let several: String =
-        Set(clients).count == clients.count && world.loadInterval == nil
-        ? names(clients)
-        : "\(answered.count == 2 ? "both" : "all \(answered.count)") \(world.loadInterval == nil ? "" : "current ")requests"
-      let subject: String =
-        answered.count == 1
-        ? "\(clients[0]) gets a result after" : "\(several) get their results, the slowest after"
-      let view: String =
-        startedViews.isEmpty
-        ? world.clusterView.isChanging
-          ? "in \(formatter.label(report.view))" : "with no \(viewChangeNoun)"
-        : report.viewOfLastResult < report.view
-          ? "in \(formatter.label(report.viewOfLastResult)), and the cluster then moves to \(formatter.label(report.view))"
-          : "in \(formatter.label(report.view))"
-      return "\(subject) \(seconds(cost.latency)), \(view)"
+      if starts.isEmpty, !world.clusterView.isChanging {
+        return
+          "\(results), with no \(world.viewChangeCount(from: View(0), to: outcome.progress.firstView) > 0 ? "further " : "")\(viewChangeNoun)"
+      }
+      guard starts.contains(where: { $0.event.step > last.acceptance.step }) else {
+        return "\(results), in \(view)"
+      }
+      let earlier: View =
+        starts.last { $0.event.step < last.acceptance.step }?.view ?? outcome.progress.firstView
+      return "\(results), in \(formatter.label(earlier)), and the cluster then moves to \(view)"
     }
   }
 
-  private var consequences: [String] {
-    if let comparison = outcome.comparison { return leftBehind + [clause(comparison)] }
-    switch outcome.ending {
-    case .violated: return []
-    case .stalled:
-      let commands: String = outcome.remedy.map { "`\($0.text)`" }.joinedAsList()
-      return leftBehind
-        + (commands.isEmpty
-          ? []
-          : ["the command\(outcome.remedy.count == 1 ? "" : "s") \(commands) would end the wait"])
-    case .settled: return leftBehind + cost
-    }
+  private var results: String {
+    let clients: [Principal] = report.requests.answered.map { .client($0.name.client) }
+    let time: String = seconds(report.requests.slowest?.cost.latency ?? .seconds(0))
+    guard clients.count > 1 else { return "\(clients.names) gets a result after \(time)" }
+    let subject: String =
+      Set(clients).count == clients.count && world.loadInterval == nil
+      ? clients.names
+      : "\(clients.count == 2 ? "both" : "all \(clients.count)") \(world.loadInterval == nil ? "" : "current ")requests"
+    return "\(subject) get their results, the slowest after \(time)"
   }
 
-  private var leftBehind: [String] {
-    let lagging: [Principal] = outcome.laggingReplicas.map(Principal.replica)
-    return lagging.isEmpty
-      ? [] : ["\(clause(lagging, "are", "is")) left behind, short of \(report.lastSequence.label)"]
+  /// What clients see after a violation that need not affect them.
+  private var sequel: [String] {
+    guard case .violated(let violation) = outcome.ending, violation.invariant.severity == .lemma,
+      report.requests.isComplete, let last = report.requests.answered.last
+    else { return [] }
+    return [
+      "no fork follows, and \(last.name.client) gets the right result, \(quoted(last.result))"
+    ]
   }
 
-  private var cost: [String] {
-    guard let actual = report.requests.slowest else { return [] }
-    let period: String =
-      report.requests.answered.count > 1
-      ? "while the slowest waits" : leftBehind.isEmpty ? "meanwhile" : "while the client waits"
-    let messages: String = "\(actual.messageCount) messages are sent \(period)"
-    guard let normal = outcome.withoutFaults else { return [messages] }
-    let isSimilar: Bool = isWithinLatencySpread(
-      actual.latency.microseconds - normal.latency.microseconds)
-    let count: String =
-      normal.messageCount == actual.messageCount ? "as many" : "\(normal.messageCount)"
-    let time: String = isSimilar ? "about the same time" : seconds(normal.latency)
-    return [messages, "without faults it would be \(count), in \(time)"]
+  private func sentence(_ violation: Violation) -> String {
+    (violation.invariant == .agreement ? "" : "the invariant ") + formatter.sentence(violation)
   }
 
-  /// Two runs draw different latencies, so a difference within their spread says nothing.
-  func isWithinLatencySpread(_ microseconds: Int) -> Bool {
-    let spread: Int =
-      world.configuration.mostLatency.microseconds - world.configuration.leastLatency.microseconds
-    return abs(microseconds) <= 3 * spread / 2
+  private var earlierViolation: [String] {
+    outcome.earlierViolation.map {
+      ["the earlier \($0.invariant == .agreement ? "fork" : "violation") remains; \(sentence($0))"]
+    } ?? []
   }
 
-  var startedViews: [View] {
-    report.findings.compactMap { if case .viewStarted(let view) = $0.kind { view } else { nil } }
+  private var comparison: [String] { outcome.comparison.map { [clause($0)] } ?? [] }
+
+  private var remedy: [String] {
+    guard outcome.ending != .settled, let remedy = outcome.remedy else { return [] }
+    let commands: String = remedy.commands.map { "`\($0.text)`" }.joinedAsList()
+    let exception: String =
+      remedy.unhelpedClients.isEmpty
+      ? "" : ", except that of \(remedy.unhelpedClients.map(Principal.client).names)"
+    return [
+      "the command\(remedy.commands.count == 1 ? "" : "s") \(commands) would end the wait\(exception)"
+    ]
   }
 
   var viewChangeNoun: String { formatter.protocol.hasBallots ? "election" : "view change" }
 
   func seconds(_ duration: Duration) -> String { formatter.secondsText(Instant.start + duration) }
-
-  func names(_ nodes: [Principal]) -> String {
-    let replicas: [String] = (0..<Forgery.claimableIDCount).map { ReplicaID($0) }.filter {
-      nodes.contains(.replica($0))
-    }.map(\.description)
-    let clients: [String] = world.clients.map(\.id).filter { nodes.contains(.client($0)) }.map(
-      \.description)
-    return
-      ((replicas.count > 3 ? ["\(replicas.count) replicas"] : replicas)
-      + (clients.count > 3 ? ["\(clients.count) clients"] : clients)).joinedAsList()
-  }
-
-  /// Returns the nodes' names with the form of a verb that agrees with them.
-  func clause(_ nodes: [Principal], _ plural: String, _ singular: String? = nil) -> String {
-    "\(names(nodes)) \(Set(nodes).count == 1 ? singular ?? plural + "s" : plural)"
-  }
 }

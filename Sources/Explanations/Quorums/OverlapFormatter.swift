@@ -34,7 +34,7 @@ package struct OverlapFormatter {
     return switch quorum.kind {
     case .votes: "votes for \(name) in \(view)"
     case .prepared: "prepared \(name) in \(view)"
-    case .certificate(_, let id): "votes that let \(id) prepare \(name)"
+    case .certificate(_, let id): "votes that let \(id) prepare \(name) in \(view)"
     case .execution(_, let id) where formatter.protocol.hasCertificates:
       "COMMITs that let \(id) execute \(name)"
     case .execution(_, let id): "votes for \(name), which \(id) executed"
@@ -57,6 +57,7 @@ package struct OverlapFormatter {
         "The new \(formatter.terms.primary) cannot rule out that \(name) was executed, so it keeps \(name)."
     case .viewChange:
       return "No correct replica had executed \(name) there, so dropping it is safe."
+        + (overlap.isOrderedAnew ? " \(name) is then proposed again, as a new request." : "")
     case .conflictingProposals, .disagreement:
       return overlap.isGuaranteed
         ? "Two quorums of \(size) would share a correct replica, and it votes only once."
@@ -85,6 +86,11 @@ package struct OverlapFormatter {
         overlap.shared.isEmpty
           ? "The quorums share no replica."
           : "The quorums share only Byzantine \(list(overlap.shared)).")
+    }
+    for quorum in overlap.laterExecutions {
+      guard case .execution(_, let id) = quorum.kind else { continue }
+      sentences.append(
+        "\(id) executes \(requestName(quorum)) later, in \(formatter.label(quorum.view)).")
     }
     let isIncomplete: Bool = quorums.contains { overlap.emptyPlaces(in: $0) > 0 }
     if !overlap.disabledRules.isEmpty {

@@ -114,6 +114,10 @@ extension Model {
     {
       cursor.replica = queriedReplica
       window = WhyWindow(cell: PhaseGridCell(n, queriedPhase))
+    } else if query == .pendingRequests, shownOutcome?.evidence.isEmpty == false,
+      !world.hasWaitingRequest(of: nil)
+    {
+      window = OutcomeWindow(showsEvidence: true)
     } else {
       window = QueryWindow(query: query)
     }

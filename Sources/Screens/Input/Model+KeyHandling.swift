@@ -17,6 +17,7 @@ extension Model {
     switch input {
     case .tick:
       tick()
+      if isSearchingForCauses { shownOutcome?.continueSearch() }
       return .none
     case .resize(let size):
       display.size = size
@@ -62,6 +63,7 @@ extension Model {
     }
     advanceTourIfStepDone()
     refreshLesson()
+    refreshOutcome()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
     refreshDiagnoses()
     let requiredHistoryData: [HistoryLookup] =
@@ -127,7 +129,7 @@ extension Model {
       showError(rejection)
       return .none
     }
-    let explainedSequence: SequenceNumber? = (window as? OutcomeWindow)?.explainedSequence
+    let outcomeWindow: OutcomeWindow? = window as? OutcomeWindow
     if window?.closesForOtherActions == true, !action.isGlobal, action != .enterBigMode,
       action != .leaveBigMode
     {
@@ -220,9 +222,11 @@ extension Model {
     case .showReplicaState:
       selectRecipientOfSelectedMessage()
       toggle(StateWindow())
+    case .explainProgress where outcomeWindow?.showsEvidence == false:
+      window = OutcomeWindow(showsEvidence: true)
     case .explainProgress:
       selectRecipientOfSelectedMessage()
-      toggleWhyWindow(about: explainedSequence)
+      toggleWhyWindow(about: outcomeWindow == nil ? nil : shownOutcome?.explainedSequence)
     case .faultMenu: toggleWhatIfMenu()
     case .crash, .restart, .equivocate, .silence, .delay, .fireTimer, .toggleMembership, .drop,
       .deliver, .hold,

@@ -20,7 +20,7 @@ package struct Tour: Hashable, Sendable {
     "Press b to ask \"what if\". Typing searches the menu; for now, press Enter to crash the primary.",
     "Press → (the right arrow) to run the next event. The bold line describes it. Press ← to go back.",
     "Press O to run to the outcome. Capital and small letters are different keys.",
-    "The outcome says what happens, and what the fault costs. Press y to ask why, here or at any step.",
+    "The outcome says what happens, and its reason. Press y to ask why, here or at any step.",
     "Press U to take the question back.",
   ]
 }
@@ -93,7 +93,9 @@ extension Model {
     case 0: cluster.replicas.contains(where: world.isCrashed)
     case 1: history.step > tour.initialStep
     case 2: window is OutcomeWindow
-    case 3: window is WhyWindow || window is QueryWindow
+    case 3:
+      window is WhyWindow || window is QueryWindow
+        || (window as? OutcomeWindow)?.showsEvidence == true
     default: history.branches.count > 1 && !cluster.replicas.contains(where: world.isCrashed)
     }
   }

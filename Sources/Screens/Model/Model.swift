@@ -20,6 +20,8 @@ package struct Model: SharedState, Sendable {
   package var scenarioLibrary: ScenarioLibrary = ScenarioLibrary()
   /// The cached results of scanning the history.
   @CopyOnWrite package internal(set) var historyCache: HistoryLookupCache = HistoryLookupCache()
+  /// The outcome that was asked for at the current step, if any.
+  @CopyOnWrite var shownOutcome: ShownOutcome?
   package var workQueue: WorkQueue = WorkQueue()
   var tabs: Tabs = Tabs()
   var overlay: Overlay?
@@ -66,6 +68,6 @@ package struct Model: SharedState, Sendable {
   /// Whether data for the screen is still being collected from the history or from trial runs.
   package var isScanningHistory: Bool {
     historyCache.scannedUpToStep != nil || tabs[tab].isScanningHistory
-      || historyCache.diagnoses.isLookingAhead
+      || historyCache.diagnoses.isLookingAhead || isSearchingForCauses
   }
 }

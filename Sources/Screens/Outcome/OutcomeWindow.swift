@@ -5,60 +5,43 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// States the outcome of a run, below the logs that it has led to.
+/// States the outcome of a run below the logs that it has led to, and on request the evidence.
 struct OutcomeWindow: ScrollingWindow {
-  private let sentences: [String]
-  private let isViolation: Bool
-  private let step: Int
-  private let overlap: QuorumOverlap?
-  private let turningPoints: TurningPointsWindow
-  /// The sequence number that "why" is about, if nothing is left waiting.
-  let explainedSequence: SequenceNumber?
+  let showsEvidence: Bool
   var scrollOffset: Int = 0
   let closesForOtherActions: Bool = true
   let sitsAtBottom: Bool = true
+  @CopyOnWrite private var shown: ShownOutcome?
   private var isNarrow: Bool = false
 
-  init(_ outcome: Outcome, askedAt questionStep: Int, shownAt step: Int) {
-    self.step = step
-    let words: OutcomeFormatter = OutcomeFormatter(outcome)
-    var picture: QuorumOverlap? = outcome.overlap
-    // The sentences name the disabled rules, so the picture need only single some out.
-    if picture?.disabledRules == outcome.report.stateAtViolation?.settings.rulesDisabledByUser {
-      picture?.disabledRules = []
-    }
-    (sentences, overlap, isViolation) = (
-      words.sentences, picture, outcome.world.gravestViolation != nil
-    )
-    turningPoints = TurningPointsWindow(
-      points: words.turningPoints, remedy: outcome.remedy, questionStep: questionStep)
-    explainedSequence =
-      outcome.diagnosis == nil && outcome.report.lastSequence > .zero
-      ? overlap?.sequence ?? outcome.report.lastSequence : nil
-  }
+  init(showsEvidence: Bool = false) { self.showsEvidence = showsEvidence }
 
   var keyHints: String {
-    isNarrow
-      ? "←: back  "
-      : "Enter: \(turningPoints.remedy.isEmpty ? "" : "remedy, ")turning points  ←: back to the question  "
+    if isNarrow { return "←: back  " }
+    return "Enter: \(shown?.remedy.isEmpty == false ? "remedy, " : "")turning points  "
+      + (showsEvidence ? "y: phases  ←: back  " : "←: back to the question  ")
   }
 
   mutating func refresh(from model: Model) -> Bool {
-    isNarrow = (1..<76).contains(model.display.size.columns)
-    return model.history.step == step
+    (shown, isNarrow) = (model.shownOutcome, (1..<76).contains(model.display.size.columns))
+    return shown != nil
   }
 
-  func title(in scene: Scene) -> String { "Outcome" }
+  func title(in scene: Scene) -> String { showsEvidence ? "Why this outcome" : "Outcome" }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
+    guard let shown else { return [] }
     let width: Int = min(region.columns - 6, 100)
-    let text: [[Span]] = sentences.enumerated().flatMap { index, sentence in
-      [
-        Span(
-          sentence.escapingControlCharacters,
-          index > 0 ? .plain : isViolation ? .fault.bold : .plain.bold)
-      ].wrapped(width: width)
+    var parts: [(text: String, style: Style)] = shown.paragraphs.map { ($0, .plain) }
+    parts[0].style = shown.outcome.progress.violation == nil ? .plain.bold : .fault.bold
+    if shown.isSearching { parts.insert(("Looking for the reason; Esc stops.", .muted), at: 1) }
+    if showsEvidence, !shown.evidence.isEmpty {
+      parts = shown.evidence.flatMap { [($0.heading, .plain.bold)] + $0.lines.map { ($0, .plain) } }
     }
+    let text: [[Span]] = parts.flatMap {
+      [Span($0.text.escapingControlCharacters, $0.style)].wrapped(width: width)
+    }
+    let overlap: QuorumOverlap? = showsEvidence ? nil : shown.overlap
     let picture: [[Span]] =
       overlap.map { OverlapDrawing(scene: scene, overlap: $0).lines(width: width) } ?? []
     // The logs and their heading need the row more.
@@ -67,18 +50,13 @@ struct OutcomeWindow: ScrollingWindow {
     return (text + gap + picture).map { $0 + [Span("".leftAligned(width - $0.columns))] }
   }
 
-  func plainModeLines(_ formatter: EventFormatter) -> [String] {
-    ["Outcome: " + sentences.joined(separator: " ")]
-      + [overlap].compactMap { $0.map { OverlapFormatter($0, formatter).paragraph } }
-      + turningPoints.plainModeLines
-  }
-
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
+    guard let shown else { return false }
     switch key {
-    case .enter: context.request(.open(turningPoints))
+    case .enter: context.request(.open(TurningPointsWindow(shown)))
     case .left:
       context.request(
-        .closeWindow, .historyCommand(.goTo(step: turningPoints.questionStep, branch: nil)))
+        .closeWindow, .historyCommand(.goTo(step: shown.questionStep, branch: nil)))
     default: return scroll(with: key, context)
     }
     return true

@@ -1,23 +1,33 @@
 internal import Cells
-internal import Evidence
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Simulation
 
 /// Lists the steps that decided an outcome, any remedy, and the step at which it was asked for.
 struct TurningPointsWindow: ListWindow {
-  let points: [(finding: RunFinding, text: String)]
-  let remedy: [Command]
-  let questionStep: Int
+  private var points: [OutcomeFormatter.TurningPoint]
+  private let remedy: [Command]
+  private let questionStep: Int
   var selectedItemIndex: Int = 0
   let closesForOtherActions: Bool = true
+
+  init(_ shown: ShownOutcome) {
+    (points, remedy, questionStep) = (shown.turningPoints, shown.remedy, shown.questionStep)
+  }
+
+  mutating func refresh(from model: Model) -> Bool {
+    points = model.shownOutcome?.turningPoints ?? points
+    selectedItemIndex = min(selectedItemIndex, remedyRowCount + points.count)
+    return true
+  }
 
   private var remedyRowCount: Int { remedy.isEmpty ? 0 : 1 }
 
   private var rows: [(label: String, text: String, command: String)] {
     (remedy.isEmpty ? [] : [("remedy", "\(remedy.summary), and see the outcome", remedy.summary)])
       + points.map {
-        ("\($0.finding.time.roundedSecondsText) s", $0.text, "goto \($0.finding.step)")
+        ("\($0.event.time.roundedSecondsText) s", $0.text, "goto \($0.event.step)")
       }
       + [("", "back to the question", "goto \(questionStep)")]
   }
@@ -47,10 +57,12 @@ struct TurningPointsWindow: ListWindow {
       context.request(.applyAndClose(remedy), .search(.outcome))
       return true
     }
-    let finding: RunFinding? = index < points.count ? points[index].finding : nil
-    if case .replica(let id)? = finding?.nodes.first { context.cursor.select(id) }
+    let event: TraceEvent? = index < points.count ? points[index].event : nil
+    if case .replica(let id)? = event?.kind.participant ?? event?.kind.recipient {
+      context.cursor.select(id)
+    }
     context.request(
-      .closeWindow, .historyCommand(.goTo(step: finding?.step ?? questionStep, branch: nil)))
+      .closeWindow, .historyCommand(.goTo(step: event?.step ?? questionStep, branch: nil)))
     return true
   }
 }

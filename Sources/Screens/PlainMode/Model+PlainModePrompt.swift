@@ -87,7 +87,12 @@ extension Model {
     let line: String = command.text
     switch command {
     case .query(let query):
-      answer(query).forEach(printLine)
+      let evidence: [String] =
+        (query == .pendingRequests && shownOutcome?.isCurrent(in: history) == true
+        ? shownOutcome?.evidence ?? [] : [])
+        .flatMap { [$0.heading] + $0.lines.map { "  " + $0 } }.map(\.escapingControlCharacters)
+      (evidence + (evidence.isEmpty || world.hasWaitingRequest(of: nil) ? answer(query) : []))
+        .forEach(printLine)
       return .none
     case .file, .search: return submitToPrompt(line, printLine)
     case .screen(let command): return executeAndPrint(command, printLine)

@@ -90,16 +90,15 @@ extension Model {
     _ report: SearchCommandRunner.Report, of command: SearchCommand, on newHistory: History?
   ) {
     if let newHistory, let outcome = report.outcome {
-      let startStep: Int = history.step
-      (history, window) = (
-        newHistory,
-        OutcomeWindow(
-          outcome, askedAt: stepOfQuestion(answeredAt: newHistory.step), shownAt: newHistory.step)
+      let (startStep, questionStep): (Int, Int) = (
+        history.step, stepOfQuestion(answeredAt: newHistory.step)
       )
+      history = newHistory
       playback.undoLog.record(from: startStep, in: history)
       let remark: String =
         comparesProtocols ? "this is the outcome in \(world.protocolName)" : report.summary
-      return notice = remark.isEmpty ? nil : Notice(remark)
+      notice = remark.isEmpty ? nil : Notice(remark)
+      return show(outcome, askedAt: questionStep)
     }
     if newHistory != nil { playback.hasOwnWork = true }
     if let newHistory, let forkStep = report.forkStep {
@@ -162,7 +161,7 @@ extension Model {
     let result: SearchResultWindow? = window as? SearchResultWindow
     let lines: [String]? =
       result?.plainModeLines(exactTimeFormatter)
-      ?? (window as? OutcomeWindow)?.plainModeLines(exactTimeFormatter)
+      ?? (window is OutcomeWindow ? shownOutcome : nil)?.plainModeLines(exactTimeFormatter)
     for line in lines ?? [] { output(line.escapingControlCharacters) }
     if case .nearestMiss(let miss)? = result?.offer {
       output(

@@ -47,6 +47,10 @@ extension World {
     let replicaIndex = replica.index
     let faultyReplica: any CorruptibleReplica = corruptibleReplica(replica)
     var messagesToSend = [OutgoingMessage(message)]
+    var actingFaults: [Command] = []
+    if deviations != nil, let author {
+      actingFaults = [activeFaults[replicaIndex][author].command(for: replica)]
+    }
     for index in activeFaults[replicaIndex].indices where index != author {
       var transformedMessages: [OutgoingMessage] = []
       for outgoing in messagesToSend {
@@ -58,16 +62,25 @@ extension World {
             OutgoingMessage(replacement.message, after: Duration(microseconds: delay)))
         }
       }
+      if deviations != nil, transformedMessages != messagesToSend {
+        actingFaults.append(activeFaults[replicaIndex][index].command(for: replica))
+      }
       messagesToSend = transformedMessages
     }
     let from = Principal.replica(replica)
-    for outgoing in messagesToSend {
+    for (index, outgoing) in messagesToSend.enumerated() {
+      let previousID: Int = lastMessageID
       transmit(outgoing.message, from: from, to: to, after: outgoing.delay, &traceEvents)
+      guard !actingFaults.isEmpty else { continue }
+      recordDeviation(
+        author == nil ? messagesToSend.deviation(at: index, from: message) : .added,
+        by: actingFaults, after: previousID)
     }
     if messagesToSend.isEmpty {
       lastMessageID += 1
       let id = lastMessageID
       emit(.drop(id: id, message, from: from, to: to, .withheld), &traceEvents)
+      recordDeviation(.withheld, by: actingFaults.suffix(1), after: id - 1)
     }
   }
 

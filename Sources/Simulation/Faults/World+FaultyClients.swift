@@ -29,6 +29,7 @@ extension World {
       lastMessageID += 1
       let messageID = lastMessageID
       emit(.drop(id: messageID, message, from: .client(id), to: to, .withheld), &traceEvents)
+      recordDeviation(.withheld, by: [.misbehaveClient(id, fault)], after: messageID - 1)
     }
     for outgoing in requestsToSend {
       let outgoingMessage: Message =
@@ -36,9 +37,15 @@ extension World {
         ? .request(outgoing.request)
         : .read(
           ReadRequest(outgoing.request, wantsFullReplies: originalRead?.wantsFullReplies ?? false))
+      let previousID: Int = lastMessageID
       transmit(
         outgoingMessage, from: .client(id), to: .replica(outgoing.to), after: outgoing.delay,
         &traceEvents)
+      let change: Deviation.Kind? = [OutgoingMessage(outgoingMessage, after: outgoing.delay)]
+        .deviation(at: 0, from: message)
+      recordDeviation(
+        change ?? (fault == .impatient ? .repeated : outgoing.to == replica ? nil : .added),
+        by: [.misbehaveClient(id, fault)], after: previousID)
     }
   }
 

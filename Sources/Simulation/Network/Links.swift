@@ -225,6 +225,12 @@ package struct Links: Hashable, Sendable {
     recomputeStates()
   }
 
+  /// Removes the fault that a command has created.
+  mutating func removeFault(_ command: Command) {
+    faults.removeAll { $0.command == command }
+    recomputeStates()
+  }
+
   /// Resets the links of a replica's second copy (its twin) to match those of the original.
   mutating func resetLinksOfSecondCopy(of replica: ReplicaID) {
     for linkIndex in states.indices {

@@ -47,6 +47,20 @@ extension World {
     let oldLinks = links
     links.heal(pattern)
     emit(.fault(command), &traceEvents)
+    resumeTraffic(on: pattern, since: oldLinks, &traceEvents)
+  }
+
+  /// Heals one link fault in a trial run; no command can do so without healing others on its links.
+  package mutating func healLinkFault(_ command: Command) {
+    var traceEvents: [TraceEvent] = []
+    let oldLinks: Links = links
+    links.removeFault(command)
+    resumeTraffic(on: LinkPattern(from: nil, to: nil), since: oldLinks, &traceEvents)
+  }
+
+  private mutating func resumeTraffic(
+    on pattern: LinkPattern, since oldLinks: Links, _ traceEvents: inout [TraceEvent]
+  ) {
     for (slot, pending) in eventQueue.allEvents {
       if case .delivery(let envelope) = pending, envelope.isHeldByLinkFault, envelope.isHeld,
         pattern.matches(envelope),

@@ -77,17 +77,18 @@ extension World {
     return processNextEvent(&traceEvents)
   }
 
-  /// Processes the events that cannot concern an observer of `node` and of view-change timers.
+  /// Processes the events that cannot concern an observer of `nodes` and of view-change timers.
   ///
   /// - Returns: The number of events, which is at most `maxEvents`.
-  package mutating func processEvents(notAt node: Principal, dueBy end: Instant, maxEvents: Int)
+  package mutating func processEvents(notAt nodes: [Principal], dueBy end: Instant, maxEvents: Int)
     -> Int
   {
     var count: Int = 0
     while count < maxEvents, let (due, slot) = eventQueue.next(), due <= end {
       switch eventQueue.pendingEvent(at: slot) {
-      case .delivery(let envelope) where envelope.to == node: return count
-      case .alarm(let timer) where timer.owner == node || timer.name == .viewChange: return count
+      case .delivery(let envelope) where nodes.contains(envelope.to): return count
+      case .alarm(let timer) where nodes.contains(timer.owner) || timer.name == .viewChange:
+        return count
       default: processOneEvent()
       }
       count += 1

@@ -56,6 +56,8 @@ public struct World: Sendable {
   /// reused from event to event.
   var pendingEffects: [Effect] = []
 
+  /// What faulty nodes have done since this was set to an empty array; it affects nothing else.
+  package var deviations: [Deviation]?
   /// The kinds of information that the simulation records in addition to the protocol state.
   var recordingOptions: Records
 

@@ -139,14 +139,13 @@ struct EventLoop {
     }
   }
 
-  /// Waits for input, or continues the trial runs of a diagnosis until they end or input arrives.
+  /// Waits for input, or continues the trial runs of a diagnosis or an outcome until they end or input arrives.
   private mutating func waitForInput(on console: inout Console, milliseconds: Int?) -> [Input] {
     guard model.isOnlyLookingAhead else { return console.wait(milliseconds: milliseconds) }
-    while model.isOnlyLookingAhead {
+    repeat {
       let inputs: [Input] = console.wait(milliseconds: 0)
       guard inputs.allSatisfy({ $0 == .tick }) else { return inputs }
-      model.refreshDiagnoses()
-    }
+    } while !model.continueLookingAhead()
     return []
   }
 

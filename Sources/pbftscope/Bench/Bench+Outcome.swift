@@ -7,9 +7,21 @@ extension Bench {
     ("five-replicas", "b5\r"), ("lost-checkpoints", "blose che\r"), ("slow-primary", "d"),
   ]
 
-  /// Prints the time from the key `O` to the frame with the outcome, at 80x24.
+  /// Questions with three faults, whose reasons end with the time without them.
+  private static let questionsWithReasons: [(name: String, keys: String)] = [
+    ("view-change", "c1d2d"), ("one-view", "3e1d2d"), ("left-behind", "3f1d2d"),
+  ]
+
+  /// Prints the time from the key `O` to the frame with the result or with its reason, at 80x24.
   func measureOutcomes(_ name: String) throws {
-    for question in Self.questions where isSelected("\(name)-\(question.name)") {
+    try measure(Self.questions, as: name, until: "Outcome")
+    try measure(Self.questionsWithReasons, as: name + "-reason", until: "Without")
+  }
+
+  private func measure(
+    _ questions: [(name: String, keys: String)], as name: String, until text: String
+  ) throws {
+    for question in questions where isSelected("\(name)-\(question.name)") {
       var times: [Double] = []
       for _ in 0..<5 {
         let scratch: ScratchFolder = try ScratchFolder()
@@ -20,7 +32,7 @@ extension Bench {
         terminal.read(for: .seconds(1.5))
         let start: ContinuousClock.Instant = ContinuousClock.now
         terminal.type("O")
-        guard terminal.read(for: .seconds(60), until: "Outcome") else {
+        guard terminal.read(for: .seconds(60), until: text) else {
           return reportNotMeasured(name, "no outcome came")
         }
         times.append(Self.seconds(since: start) * 1_000)

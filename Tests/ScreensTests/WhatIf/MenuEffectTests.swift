@@ -104,7 +104,7 @@ import Testing
     ("", "breads=fast\nO", ["answer the read directly", "reads=ordered"]),
     ("", "bbogus\nO", ["R0 serves a bogus state", "R3 rejects"]),
     ("", "bbogus r2\nO", ["R2 serves a bogus state", "R3 rejects"]),
-    ("", "bold timest\nO", ["bob reuses old timestamps", "the stored reply again"]),
+    ("", "bold timest\nO", ["with timestamp 1 instead of 2", "the stored reply again"]),
     ("protocol=vr", "brebroadcast", ["no effect here"]),
   ])
   func `the set-up makes it matter`(settings: String, keys: String, answer: [String]) throws {

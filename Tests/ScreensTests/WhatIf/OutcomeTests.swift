@@ -16,7 +16,10 @@ import Testing
         "no view change",
       ]
     ),
-    ("blose new\nO", ["in view 2", "NEW-VIEWs from R1 are lost", "the timeout doubles to 4 s"]),
+    (
+      "blose new\nO",
+      ["in view 2", "NEW-VIEWs of view 1 from R1 are lost", "the timeout doubles to 4 s"]
+    ),
     (
       "bomi\nO",
       [
@@ -28,7 +31,7 @@ import Testing
       "bsig\nO",
       [
         "Agreement is violated", "R3 accepts what R0 sends in the name of R1",
-        "The rule `authentic` is disabled",
+        "the rule `authentic` is disabled",
       ]
     ),
     (
@@ -40,7 +43,7 @@ import Testing
       "blose che\nO",
       ["CHECKPOINTs are lost", "the log is full at H = 10", "view changes do not help"]
     ),
-    ("dO", ["after 0.87 s, with no view change", "without faults it would be as many, in 0.37 s"]),
+    ("dO", ["after 0.87 s, with no view change", "Without faults it takes 0.37 s"]),
   ])
   func `a lecturer's question is answered within 15 keys`(keys: String, answer: [String]) throws {
     var driver = try ScreenDriver("")
@@ -54,63 +57,81 @@ import Testing
       "", "cO",
       [
         "after 3.59 s, in view 1",
-        "The primary R0 has crashed, so R1, R2 and R3 time out; R1 takes over.",
+        "The primary R0 has crashed, so the view changes; R1, R2 and R3 time out; R1 takes over.",
       ]
     ),
     ("", "3cO", ["R3 has crashed, but R0, R1 and R2 are a quorum"]),
-    ("", "2c3cO", ["for 60 s", "Only R0 and R1 are running, and a quorum is 3", "`restart R2`"]),
-    ("", "3fO", ["R3 asks for a new view, but the others join only after 2", "R3 is left behind"]),
-    ("", "blose new once\nO", ["in view 1", "lost NEW-VIEWs are sent again"]),
-    ("", "bhides\nO", ["COMMITs are lost, so", "although R3 hides prepared certificates"]),
+    ("", "2c3cO", ["for 60 s", "only R0 and R1 are running, and a quorum is 3", "`restart R2`"]),
+    ("", "3fO", ["which leaves R3 behind; the others join only after 2"]),
+    ("", "blose new once\nO", ["in view 1", "gets the NEW-VIEW from R1"]),
+    (
+      "", "bhides\nO",
+      [
+        "COMMITs of view 0 are lost, so", "R3 hides prepared certificates, which makes little",
+        "keeps A",
+      ]
+    ),
     (
       "", "OcO",
       [
         "no request was waiting, so a client has sent one", "bob gets a result",
-        "Why view 1 keeps A",
       ]
     ),
     ("", "c)OO", ["in view 1", "The primary R0 has crashed"]),
     ("", "a:run 3s\ncO", ["current requests", "in view 1"]), ("", "a:run 2s\ncO", ["in view 1"]),
-    ("", "c:run 500ms\ncO", ["R0 misses messages while down"]),
+    ("", "c:run 500ms\ncO", ["R0 is down until 0.50 s"]),
     ("", ":cut R3<>*\n:cut bob>*\nnO", ["REQUESTs from bob are lost"]),
-    ("", ":cut R3<>*\n:cut COMMIT *>* v0\nO", ["and COMMITs are lost, so"]),
+    (
+      "", ":cut R3<>*\n:cut COMMIT *>* v0\nO",
+      ["COMMITs of view 0 are lost, so", "which leaves R3 behind"]
+    ),
     ("T=50ms", ":delay R0>R3 10ms\nO", ["the request takes longer than the timeout"]),
-    ("", "O:corrupt R1\n:corrupt R2\nO", ["state of R1 is corrupted", "state of R2 is corrupted"]),
+    (
+      "", "O:corrupt R1\n:corrupt R2\nO",
+      ["R1 and R2 have corrupted states", "There is no guarantee"]
+    ),
     ("", ":delay R0>alice 90s\n:delay REPLY *>* 90s\nO", ["alice gets a result after 90"]),
     ("", "eO", ["R0 proposes conflicting requests and then falls silent"]),
     ("", "bsplits heal\nO", ["A partition separates", "the links are healed"]),
-    ("", "cOnO", ["bob gets a result after 1", "with no view change"]),
-    ("", "btwi vo\nO", ["R3 repeats its votes, but each sender's vote counts only once"]),
+    ("", "cOnO", ["bob gets a result after 1", "with no further view change"]),
+    (
+      "", "btwi vo\nO",
+      ["R3 repeats its votes, but R0, R1 and R2 ignore the repeated", "41 messages"]
+    ),
     (
       "", "bfav\nO",
-      ["bob's at seq 1 and alice's at seq 2", "while the slowest waits; without faults"]
+      ["bob's at seq 1 and alice's at seq 2"]
     ),
     ("", "breach one\nO", ["is executed, but the client gets too few matching replies"]),
-    ("", "bold prim\nO", ["R0 learns of view 1 and catches up"]),
+    ("", "bold prim\nO", ["R0 catches up by 8.15 s"]),
     (
       "", "bnew silent\nO",
-      ["COMMITs are lost, so R2 and R3 time out; R1 is silent"]
+      ["The next primary R1 is silent, which leads to a further view change"]
     ),
-    ("", "bsuspect\nO", ["they are f + 1, so others join them"]),
-    ("n=7", "3c0cO", ["R1 takes over, although R3 has crashed"]),
-    ("", "bnew pr cr\nO", ["in view 2", "the next primary R1 has crashed"]),
-    ("", "bnetw down\nO", ["REQUESTs from alice are lost, but alice resends"]),
+    ("", "bsuspect\nO", ["f + 1 = 2 timeouts are enough for others to join"]),
+    ("n=7", "3c0cO", ["R3 has crashed, which makes little or no difference"]),
+    ("", "bnew pr cr\nO", ["in view 2", "The next primary R1 has crashed"]),
+    ("", "bnetw down\nO", ["REQUESTs from alice are lost until 8.00 s", "after alice resends"]),
     ("", "bdeaf\nO", ["in view 1", "R0 is left behind"]),
     (
       "", ":cut R0<>R1\nO",
-      ["but enough messages get through, and later", "22 messages are sent meanwhile"]
+      ["but R0, R2 and R3 are a quorum", "R1 catches up by 2.41 s"]
     ),
-    ("", "bselec\nO", ["R0 withholds PRE-PREPAREs, but enough messages get through"]),
+    ("", "bselec\nO", ["R0 withholds PRE-PREPAREs from R3, but R0, R1 and R2 are a quorum"]),
     ("", "cOnOO", ["bob gets a result after 1"]),
     (
       "", "bignor\nO",
-      ["censors alice", "although bob has been served at seq 2", "keeps A at seq 2"]
+      ["censors alice", "keeps A at seq 2"]
     ),
     ("", "bignor\nO\n", ["bob accepts a result", "alice accepts a result"]),
-    ("", "bsplit\nblose prepare once\nO", ["(neither side has a quorum of 3); R1 has 2 of 3"]),
-    ("", "bhold commit once\nO", ["the hold ends in time"]),
     (
-      "", "bdelay commit\nO", ["29 messages are sent meanwhile; without faults it would be as many"]
+      "", "bsplit\nblose prepare once\nO",
+      ["because a partition separates", "no side has a quorum of 3", "which makes no difference"]
+    ),
+    ("", "bhold commit once\nO", ["held back until 0.26 s, which makes little"]),
+    (
+      "", "bdelay commit\nOy",
+      ["29 messages are sent while the request waits, and as many without faults"]
     ),
     ("", ":misbehave bob mute\nl3cO", ["R3 has crashed, but"]),
     (
@@ -118,40 +139,46 @@ import Testing
       ["(R5 has A, R8 has B)", "Why R5 and R8 disagree", "only Byzantine R0 and R1"]
     ),
     ("", "nO", ["chooses the order for all replicas"]),
-    ("", "breplay\nO", ["without a second execution", "a repeated vote counts only once"]),
-    ("", "3dO", ["the others are a quorum without R3"]),
-    ("", "bclient sends backup\nO", ["R3 forwards the request to the primary"]),
+    ("", "breplay\nO", ["without a second execution", "R2 ignores the repeated COMMIT"]),
+    ("", "3dO", ["but R0, R1 and R2 are a quorum"]),
+    ("", "bclient sends backup\nO", ["R3 forwards the request to R0"]),
     ("", "bread\nO", ["answer the read directly"]), ("", "bbatch\nO", ["at seq 2 and"]),
     ("", "bjoins\nO", ["adopt the new membership"]),
     ("T=100ms", "O", ["The request takes longer than the timeout"]),
     (
       "n=7", ":silence R0\n:cut R1<>*\nO",
-      ["is silent, so 5 replicas time out; a partition separates R1"]
+      [
+        "is silent, so the view changes; 5 replicas time out",
+        "R1 are lost, which leads to a further",
+      ]
     ),
-    ("n=7", "c1cO", ["in view 2", "the next primary R1 has crashed"]),
+    ("n=7", "c1cO", ["in view 2", "The next primary R1 has crashed"]),
     (
       "", ":delay REPLY *>* 9s\n:cut COMMIT *>R2 v0\n:cut COMMIT *>R3 v0\nO",
-      ["COMMITs are lost, so R2 and R3 time out"]
+      ["to R2 and R3 are lost, so the view changes", "are delayed, which only lengthens the wait"]
     ),
     (
       "", ":hold every COMMIT *>R3\n:cut COMMIT *>R0\nO",
-      ["view 4. COMMITs to R0 are lost and COMMITs to R3 are held back, so R0 and R3 time out; the"]
+      ["view 4. COMMITs to R3 are held back, and COMMITs to R0 are lost, so the view changes"]
     ),
     (
       "protocol=vr", ":delay REPLY *>* 9s\n:cut COMMIT *>* v0\nO",
-      ["COMMITs from R0 are lost, so R1 and R2 time out"]
+      ["from R0 are lost, so the view changes; R1 and R2 time out"]
     ),
     (
       "", ":delay *>* 3s\n:misbehave R0 withhold COMMIT\nO",
-      ["time out; NEW-VIEWs are delayed"]
+      ["Messages are delayed, so the view changes", "withholds COMMITs, which makes little"]
     ),
     ("", "blose prep\nO", ["before the first timeout, R0 has 0 of 2 required PREPAREs"]),
-    ("protocol=paxos", "dfO", ["are delayed, but alice resends the request"]),
+    ("protocol=paxos", "dfO", ["are delayed, which lengthens the wait"]),
     (
       "spare=1", ":request admin members 0: +R4\ncO",
-      ["R1 takes over; 4 replicas adopt the new membership"]
+      ["R1 takes over. 4 replicas adopt the new membership"]
     ),
-    ("n=16", "e1e2e3e4e5eO", ["R1 colludes with R0, like 4 others; that makes 6"]),
+    (
+      "n=16", "e1e2e3e4e5eO",
+      ["each of 5 replicas votes for each proposal of R0; 6 replicas count as Byzantine"]
+    ),
     ("protocol=vr", "cO", ["in view 1", "R1 takes over"]),
     ("protocol=vr", "eO", ["VR tolerates only crashes"]),
     ("protocol=paxos", "cO", ["in ballot 1.1", "The leader R0 has crashed"]),
@@ -194,9 +221,11 @@ import Testing
     #expect(driver.model.history.step == step)
   }
 
-  @Test func `why answers with the rule of execution before that of the last event`() throws {
+  @Test func `a second why answers with the rule of execution before that of the last event`()
+    throws
+  {
     var driver = try ScreenDriver("")
-    try driver.ask("cOy")
+    try driver.ask("cOyy")
     #expect(driver.text.contains(#/(?s)Rule execute-in-order.*Last event:/#), "\(driver.text)")
   }
 
@@ -210,7 +239,7 @@ import Testing
   @Test func `the remedy leads to the next outcome`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("2c3cO\n\n")
-    driver.expectPhrases(["alice gets a result", "R2 restarts and catches up"])
+    driver.expectPhrases(["alice gets a result", "after R2 restarts"])
   }
 
   @Test(arguments: ["cOU", "cOyU", "bsig\nOU", "bsig\nU", "2cO\nU", "cOnOU"])

@@ -45,7 +45,7 @@ import Testing
     settings: String, keys: String, rows: [String]
   ) throws {
     var driver = try ScreenDriver(settings)
-    for more in [keys, "+", "-y"] {
+    for more in [keys, "+", "-yy"] {
       try driver.ask(more)
       driver.expectPhrases(rows)
     }
@@ -53,7 +53,7 @@ import Testing
 
   @Test(arguments: [4, 7, 10, 16]) func `it fits every width, with every vote`(count: Int) throws {
     var driver = try ScreenDriver("n=\(count)")
-    try driver.ask("eOy")
+    try driver.ask("eOyy")
     let drawing = try #require(driver.scene.overlapDrawings(at: SequenceNumber(1)).first)
     for width in 38...120 {
       let lines = drawing.lines(width: width)
@@ -64,9 +64,9 @@ import Testing
 
   @Test func `it shows no vote from a later step or another branch`() throws {
     var driver = try ScreenDriver("")
-    try driver.ask("eOy:goto 3\ny")
+    try driver.ask("eOyy:goto 3\ny")
     #expect(driver.scene.overlapDrawings(at: SequenceNumber(1)).isEmpty)
-    try driver.ask(":goto 1\n3cOy")
+    try driver.ask(":goto 1\n3cOyy")
     #expect(
       driver.model.window is WhyWindow
         && driver.scene.overlapDrawings(at: SequenceNumber(1)).isEmpty)

@@ -7,6 +7,7 @@ import Simulation
 /// Compares an outcome with the trace of the history that has been run to its end.
 struct OutcomeJudge {
   let outcome: Outcome
+  let causes: OutcomeCauses
   let history: History
   let commands: [Command]
   let check: (String, Bool) -> Void
@@ -15,9 +16,11 @@ struct OutcomeJudge {
   let recent: [TraceEvent]
 
   init(
-    outcome: Outcome, history: History, commands: [Command], check: @escaping (String, Bool) -> Void
+    outcome: Outcome, causes: OutcomeCauses, history: History, commands: [Command],
+    check: @escaping (String, Bool) -> Void
   ) {
     (self.outcome, self.history, self.commands, self.check) = (outcome, history, commands, check)
+    self.causes = causes
     trace = Array(history.traceEvents(in: 1...history.step).joined())
     recent = trace.filter { $0.step > outcome.report.startStep }
   }
@@ -33,7 +36,7 @@ struct OutcomeJudge {
     var log = VoteLog()
     _ = log.follow(history)
     for overlap in (1...6).flatMap({ log.overlaps(at: SequenceNumber($0), in: world) })
-      + [outcome.overlap].compactMap(\.self)
+      + [causes.overlap].compactMap(\.self)
     {
       checkOverlap(overlap)
     }
@@ -77,6 +80,8 @@ struct OutcomeJudge {
           && (world.loadInterval != nil
             || world.clients.allSatisfy { $0.outstandingRequest == nil })
       )
+    case .undecided:
+      check("undecided", world.nextEvent != nil && !outcome.report.requests.waiting.isEmpty)
     case .stalled(let duration):
       let waiting = outcome.report.requests.waiting
       check(
@@ -94,16 +99,18 @@ struct OutcomeJudge {
       check(
         "stall time",
         duration.map { due ?? .start > (lastAdvance?.time ?? .start) + $0 } ?? (due == nil))
-      guard !outcome.remedy.isEmpty else { break }
+      guard let remedy = outcome.remedy else { break }
       var repaired = world
-      for command in outcome.remedy { _ = try repaired.perform(command) }
-      let run = try Command(
-        parsing: "run until \(waiting[0]) accepted within 3000s",
-        in: Vocabulary(world.configuration))
-      check("remedy", (try? repaired.perform(run)) != nil)
+      for command in remedy.commands { _ = try repaired.perform(command) }
+      for name in waiting where !remedy.unhelpedClients.contains(name.client) {
+        check(
+          "remedy",
+          (try? repaired.perform(.runUntil(.accepted(name, result: nil), within: .seconds(3_000))))
+            != nil)
+      }
     }
     for id in outcome.laggingReplicas {
-      let n = outcome.report.lastSequence
+      let n = outcome.progress.lastSequence
       check(
         "left behind",
         world.lastExecuted(of: id) < n
@@ -115,11 +122,13 @@ struct OutcomeJudge {
 
   private func checkCosts() throws {
     let answered = outcome.report.requests.answered
-    for (name, cost) in answered {
+    for (name, cost) in answered.map({ ($0.name, $0.cost) }) {
       check(
         "cost", Self.cost(of: name, in: trace) == [cost.latency.microseconds, cost.messageCount])
     }
-    guard let normal = outcome.withoutFaults else { return }
+    guard let normal = causes.attribution?.withoutFaults.slowest, outcome.ending == .settled,
+      world.loadInterval == nil
+    else { return }
     var clean = World(world.configuration)
     let cleanTrace = try (commands + [.run(.seconds(5))]).flatMap { command -> [TraceEvent] in
       switch command {
@@ -135,15 +144,10 @@ struct OutcomeJudge {
 
   private func checkFinding(_ finding: RunFinding) {
     let witnesses = recent.filter { shows(finding.kind, $0) }
-    let nodes = Set(
-      witnesses.map {
-        finding.kind == .requestRelayed
-          ? $0.kind.participant : $0.kind.recipient ?? $0.kind.participant
-      })
     check(
       "finding",
-      witnesses.contains { $0.step == finding.step && $0.time == finding.time }
-        && witnesses.count >= finding.count && finding.nodes.allSatisfy(nodes.contains))
+      witnesses.contains(finding.first)
+        && finding.nodes.allSatisfy(witnesses.map(\.kind.participant).contains))
     if case .timeout = finding.kind {
       check(
         "timeout",
@@ -155,42 +159,17 @@ struct OutcomeJudge {
 
   private func shows(_ finding: RunFinding.Kind, _ event: TraceEvent) -> Bool {
     switch (finding, event.kind) {
-    case (.command(let stated), .command(let given)): stated == given
-    case (.network(.lost, let kind), .drop(_, let message, _, _, _)),
-      (.network(.held, let kind), .hold(_, let message, _, _)),
-      (.network(.duplicated, let kind), .duplicate(_, _, let message, _, _, _)):
-      message.kind == kind
-    case (.network(.delayed, let kind), .send(_, let message, _, _, let arrival?)):
-      message.kind == kind && arrival > event.time + world.configuration.mostLatency
-    case (.lossRepaired(let kind), .receive(_, let message, _, _, let result)):
-      message.kind == kind && result.verdict != .refused
-    case (.rejected(let kind, let rule), .receive(_, let message, _, _, let result)):
-      message.kind == kind && result.rule == rule && result.verdict == .refused
-    case (.impersonation(let forger, let isAccepted), .receive(_, let message, _, _, let result)):
-      message.signedBy == .replica(forger) && message.author != .replica(forger)
-        && isAccepted == (result.verdict != .refused)
-    case (.replyResent, .receive(_, .request, _, let node, let result)):
-      result.rule == .requestFresh
-        && history.traceEvents(of: event.step).contains {
-          if case .send(_, .reply, node, _, _) = $0.kind { true } else { false }
-        }
-    case (.timeout(let view, _), .observed(_, .view(let other, false, _))),
-      (.viewStarted(let view), .observed(_, .view(let other, true, _))):
-      view == other
-    case (.earlyVote, .receive(_, _, _, _, let result)):
-      result.rule == .voteBeforeProposal && result.verdict == .kept
+    case (.timeout(let view, _), .observed(_, .view(let other, false, _))): view == other
     case (.nullExecuted, .observed(_, .executedBatch(_, let digest))): digest == Batch.null.digest
     case (.violated(let invariant), .violation(let violation)): violation.invariant == invariant
-    case (.missedWhileDown, .drop(_, _, _, _, .crashed)),
-      (.requestRelayed, .send(_, .request, .replica, _, _)),
-      (.readAnswered, .observed(_, .answeredRead)),
+    case (.readAnswered, .observed(_, .answeredRead)),
       (.executedTentatively, .observed(_, .executedTentatively)),
       (.requestResent, .timerFired(_, .retry)),
       (.repeatSkipped, .observed(_, .executed(_, _, _, _, true))),
       (.executed, .observed(_, .executed(_, _, _, _, false))),
       (.rolledBack, .observed(_, .rolledBack)),
       (.stateFetched, .observed(_, .transferred)), (.checkpointStable, .observed(_, .stable)),
-      (.membersChanged, .observed(_, .epoch)), (.answered, .observed(_, .accepted)):
+      (.membersChanged, .observed(_, .epoch)):
       true
     default: false
     }
@@ -198,13 +177,13 @@ struct OutcomeJudge {
 
   /// Checks what the sentences say has not happened.
   private func checkSentences() {
-    let sentences = OutcomeFormatter(outcome).sentences
+    let sentences = OutcomeFormatter(outcome, causes).paragraphs
     let text = sentences.joined(separator: " ")
     check(
       "length",
       (1...3).contains(sentences.count) && !text.contains("  ")
         && (!text.contains("never") || !world.violations.isEmpty))
-    if text.contains("no view change") {
+    if sentences[0].contains("no view change") {
       let before =
         history.world(at: outcome.report.startStep).summaries.filter(\.isActive).map(\.view).max()
         ?? View(0)
@@ -212,7 +191,7 @@ struct OutcomeJudge {
         "no view change",
         world.correctReplicas.map(world.summary).allSatisfy { !$0.isActive || $0.view <= before })
     }
-    if text.contains("timer runs out") {
+    if text.contains("no replica times out") {
       check(
         "no timeout",
         !recent.contains {
@@ -223,17 +202,14 @@ struct OutcomeJudge {
           }
         })
     }
-    for match in text.matches(of: #/[.;] ([^.;]*), so [^.;]* times? out/#) {
-      check("cause of a timeout", !match.1.contains(#/[Rr]eplies|REPLY/#))
-    }
     if text.contains("without a second execution") {
       check("one execution", world.violations(of: .exactlyOnce).isEmpty)
     }
-    if let match = text.firstMatch(of: #/R(\d) takes over/#), let index = Int(match.1) {
+    if let match = text.firstMatch(of: #/R(\d) takes over(?! from)/#), let index = Int(match.1) {
       check(
         "takes over",
         recent.contains {
-          if case .observed(.replica(ReplicaID(index)), .view(outcome.report.view, true, _)) = $0
+          if case .observed(.replica(ReplicaID(index)), .view(outcome.progress.view, true, _)) = $0
             .kind
           {
             true

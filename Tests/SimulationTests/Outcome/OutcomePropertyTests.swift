@@ -32,17 +32,16 @@ import Testing
       }
       var history = History(scenario.configuration)
       let commands = (prefix + scenario.commands).filter { (try? history.perform($0)) != nil }
-      var trial = OutcomeTrial(history)
-      var found: Outcome?
-      while found == nil { found = trial.advance(events: 1 + Int(seed) % 500) }
-      let outcome = try #require(found)
-      #expect(outcome.world.step >= history.step)
-      while history.step < outcome.world.step { try history.perform(.step) }
+      let (outcome, causes) = try history.runToOutcome(inSlicesOf: 1 + Int(seed) % 500)
       let text = ([scenario.configuration.text] + commands.map(\.text)).joined(separator: "; ")
-      let judge = OutcomeJudge(outcome: outcome, history: history, commands: commands) {
+      let judge = OutcomeJudge(
+        outcome: outcome, causes: causes, history: history, commands: commands
+      ) {
         subject, holds in
         counts[subject, default: 0] += 1
-        if !holds { fail("\(subject): \(text)\n\(OutcomeFormatter(outcome).sentences)", seed) }
+        if !holds {
+          fail("\(subject): \(text)\n\(OutcomeFormatter(outcome, causes).paragraphs)", seed)
+        }
       }
       try judge.checkAll()
     }
@@ -52,7 +51,7 @@ import Testing
     }
     for subject in [
       "settled", "stalled", "violated", "remedy", "without faults", "left behind", "vote", "COMMIT",
-      "view start", "cause of a timeout",
+      "view start", "takes over",
     ] {
       #expect(counts[subject, default: 0] > 0, "no run has tested: \(subject)")
     }

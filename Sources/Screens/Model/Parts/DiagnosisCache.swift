@@ -58,7 +58,7 @@ struct DiagnosisCache: Sendable {
 extension Model {
   /// Whether ticks do nothing but continue trial runs, which change the screen only when they end.
   package var isOnlyLookingAhead: Bool {
-    historyCache.diagnoses.isLookingAhead && !isRunning && !isWorking
+    (historyCache.diagnoses.isLookingAhead || isSearchingForCauses) && !isRunning && !isWorking
       && playback.stepAnimation == nil
       && historyCache.scannedUpToStep == nil && !tabs[tab].isScanningHistory
   }

@@ -1,12 +1,11 @@
 internal import PBFT
-internal import Simulation
 
 /// A record of a run's commands, used to repeat the run with some of its faults removed.
 ///
 /// Each command is stored with its simulated time, because removing a fault shifts the step
 /// numbers.
-struct RecordedRun: Sendable {
-  private(set) var entries: [Entry] = []
+package struct RecordedRun: Sendable {
+  package private(set) var entries: [Entry] = []
   private var world: World
   /// The actions that remain to be replayed, in reverse order.
   private var remainingActions: [RecordedAction]
@@ -22,28 +21,35 @@ struct RecordedRun: Sendable {
   ///
   /// An entry without a command records only a time: the end of the run, or the end of a period in
   /// which no event occurred.
-  struct Entry: Sendable {
+  package struct Entry: Sendable {
     let time: Instant
     /// The number of events that occurred at `time`, after the previous entry and before this one.
     let precedingEventCount: Int
     /// The step at which the command was performed on the original branch.
-    let step: Int
-    let command: Command?
+    package let step: Int
+    package let command: Command?
     /// The same command, with message IDs replaced by descriptions of the messages.
     ///
     /// The IDs change when the run is repeated without one of its faults.
     let commandWithoutMessageIDs: Command?
     /// The in-flight message that the command referred to, if any.
     let envelope: Envelope?
+
+    /// Returns an entry for the same moment, with a command that refers to no message.
+    package func replacingCommand(with other: Command) -> Entry {
+      Entry(
+        time: time, precedingEventCount: precedingEventCount, step: step, command: other,
+        commandWithoutMessageIDs: other, envelope: nil)
+    }
   }
 
-  init(_ remainingActions: [RecordedAction], from initialWorld: World) {
+  package init(_ remainingActions: [RecordedAction], from initialWorld: World) {
     (self.remainingActions, world) = (remainingActions.reversed(), initialWorld)
   }
 
   /// Replays and records up to `steps` more steps of the branch; returns true when the recording is
   /// complete.
-  mutating func continueRecording(for steps: Int) -> Bool {
+  package mutating func continueRecording(for steps: Int) -> Bool {
     for _ in 0..<steps {
       switch remainingActions.popLast() {
       case .steps(let count):

@@ -1,23 +1,26 @@
-internal import PBFT
-package import Simulation
+package import PBFT
 
 /// Incrementally replays a recorded run without some of its commands, optionally checking a
 /// condition.
-struct PartialReplay: Sendable {
+package struct PartialReplay: Sendable {
   /// The commands performed so far, with one `step` command for each event.
-  private(set) var commands: [Command] = []
+  package private(set) var commands: [Command] = []
   /// The indices, in `entries`, of the fault commands that this replay has performed.
-  private(set) var injectedFaultIndices: [Int] = []
+  package private(set) var injectedFaultIndices: [Int] = []
   /// The recorded commands that were skipped because they are invalid in this replay.
-  private(set) var skippedCommands: [Command] = []
+  package private(set) var skippedCommands: [Command] = []
   /// Whether the condition was met; nil until the replay is over.
   ///
   /// If there is no condition to check, it counts as met when the replay ends.
-  private(set) var wasConditionMet: Bool?
+  package private(set) var wasConditionMet: Bool?
 
-  private var world: World
-  private let entries: [RecordedRun.Entry]
-  private let omittedIndices: Set<Int>
+  /// If set, it follows the replay, which must then have no condition.
+  package var progress: RunProgress?
+  package private(set) var world: World
+  /// The entry from which the replay draws its random numbers from another seed.
+  private var reseeding: (index: Int, seed: UInt64)?
+  private var entries: [RecordedRun.Entry]
+  private var omittedIndices: Set<Int>
   private let condition: Condition?
   /// Whether to check the condition only when the replay ends, instead of after each step.
   ///
@@ -30,9 +33,9 @@ struct PartialReplay: Sendable {
   /// is no wait if `checksOnlyAtEnd` is true.
   private let gracePeriod: Duration
   private var entryIndex: Int = 0
-  private var hasLeftOutFault: Bool = false
+  private var hasDiverged: Bool = false
 
-  init(
+  package init(
     _ entries: [RecordedRun.Entry], leavingOut omittedIndices: Set<Int>, from initialWorld: World,
     until condition: Condition? = nil, gracePeriod: Duration = .seconds(0)
   ) {
@@ -42,8 +45,20 @@ struct PartialReplay: Sendable {
     )
   }
 
+  /// Returns a replay that goes on from this finished one, whose entries are the first of `entries`.
+  package func continued(
+    with entries: [RecordedRun.Entry], leavingOut omittedIndices: Set<Int>, enabling rules: [Rule],
+    reseeding: (index: Int, seed: UInt64)?
+  ) -> PartialReplay {
+    var copy: PartialReplay = self
+    (copy.entries, copy.omittedIndices, copy.reseeding) = (entries, omittedIndices, reseeding)
+    (copy.commands, copy.wasConditionMet, copy.hasDiverged) = ([], nil, !rules.isEmpty)
+    for rule in rules { _ = try? copy.world.perform(.rule(rule, isOn: true)) }
+    return copy
+  }
+
   /// Advances the replay by about `steps` simulation steps.
-  mutating func advance(bySteps steps: Int) {
+  package mutating func advance(bySteps steps: Int) {
     let commandLimit: Int = commands.count + steps
     while wasConditionMet == nil, commands.count < commandLimit {
       guard entryIndex < entries.count else {
@@ -59,6 +74,10 @@ struct PartialReplay: Sendable {
         return
       }
       wait(until: entry.time)
+      if let reseeding, reseeding.index == entryIndex {
+        world.reseed(reseeding.seed)
+        hasDiverged = true
+      }
       if wasConditionMet == nil { perform(entry) }
       entryIndex += 1
     }
@@ -73,15 +92,16 @@ struct PartialReplay: Sendable {
   }
 
   private mutating func perform(_ entry: RecordedRun.Entry) {
-    guard let command = hasLeftOutFault ? entry.commandWithoutMessageIDs : entry.command else {
+    guard let command = hasDiverged ? entry.commandWithoutMessageIDs : entry.command else {
       return
     }
     guard !omittedIndices.contains(entryIndex) else {
-      hasLeftOutFault = true
+      hasDiverged = true
       return
     }
-    guard !hasLeftOutFault || stillApplies(command, of: entry), (try? world.perform(command)) != nil
+    guard !hasDiverged || stillApplies(command, of: entry), let events = try? world.perform(command)
     else { return skippedCommands.append(command) }
+    progress?.add(events, in: world)
     commands.append(command)
     if command.isFault { injectedFaultIndices.append(entryIndex) }
     checkCondition()
@@ -105,8 +125,10 @@ struct PartialReplay: Sendable {
 
   private mutating func run(to end: Instant, maxEvents: Int) -> World.StopReason {
     let startStep: Int = world.step
-    let reason: World.StopReason = world.processEvents(
-      dueBy: end, orUntil: checksOnlyAtEnd ? nil : condition, maxEvents: maxEvents)
+    let reason: World.StopReason =
+      progress?.follow(&world, dueBy: end, maxEvents: maxEvents, stopsAtPossibleEnd: false)
+      ?? world.processEvents(
+        dueBy: end, orUntil: checksOnlyAtEnd ? nil : condition, maxEvents: maxEvents)
     commands += Array(repeating: .step, count: world.step - startStep)
     if reason == .reachedGoal { wasConditionMet = true }
     return reason
@@ -121,19 +143,5 @@ struct PartialReplay: Sendable {
 
   private mutating func checkCondition() {
     if !checksOnlyAtEnd, let condition, world.holds(condition) { wasConditionMet = true }
-  }
-}
-
-extension Command {
-  /// Whether the command counts as injecting a fault, as `crash R0` does.
-  package var isFault: Bool {
-    switch self {
-    case .step, .run, .runUntil, .request, .load, .restart, .heal, .release, .each(.release, _),
-      .honest,
-      .honestClient, .rule(_, isOn: true):
-      false
-    case .ifAny(let wrappedCommand), .among(_, let wrappedCommand): wrappedCommand.isFault
-    default: true
-    }
   }
 }

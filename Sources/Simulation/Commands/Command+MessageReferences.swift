@@ -1,5 +1,4 @@
 internal import PBFT
-package import Simulation
 
 extension Command {
   /// Returns the command with its message ID, such as `#31`, replaced by a description, such as

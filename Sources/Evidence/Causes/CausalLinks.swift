@@ -1,0 +1,102 @@
+internal import PBFT
+internal import Simulation
+
+/// Links each step to the step that sent its message or set its timer.
+struct CausalLinks: Sendable {
+  private struct Timer: Hashable {
+    let owner: Principal
+    let name: TimerName
+    let isTwin: Bool
+  }
+
+  private struct Transmission: Hashable {
+    let message: Message
+    let recipient: Principal
+  }
+
+  /// The copies of each message that were sent and not lost at once.
+  private var copies: [Transmission: [(step: Int, arrival: Instant)]] = [:]
+  private var steps: [Int: (trigger: TraceEvent, origin: Int?)] = [:]
+  private var sendSteps: [Int: Int] = [:]
+  private var timerSteps: [Timer: Int] = [:]
+  private var viewEntrySteps: Set<Int> = []
+
+  mutating func add(_ events: [TraceEvent]) {
+    guard let first = events.first else { return }
+    steps[first.step] = (first, nil)
+    for event in events {
+      let isTwin: Bool = if case .ofTwin = event.kind { true } else { false }
+      switch event.kind.unwrappingTwin {
+      case .send(let id, let message, _, let to, let arrival):
+        sendSteps[id] = event.step
+        guard let arrival, message.kind != .status else { break }
+        copies[Transmission(message: message, recipient: to), default: []].append(
+          (event.step, arrival))
+      case .duplicate(let id, _, _, _, _, _),
+        .release(let id, _, _, _, _):
+        sendSteps[id] = event.step
+      case .timerSet(let owner, let name, _):
+        timerSteps[Timer(owner: owner, name: name, isTwin: isTwin)] = event.step
+      case .receive(let id, _, _, _, _):
+        steps[event.step] = (event, sendSteps.removeValue(forKey: id))
+      case .timerFired(let owner, let name):
+        let origin: Int? =
+          first.command == nil ? timerSteps[Timer(owner: owner, name: name, isTwin: isTwin)] : nil
+        steps[event.step] = (event, origin)
+      case .observed(_, .view(_, true, _)): viewEntrySteps.insert(event.step)
+      default: break
+      }
+    }
+  }
+
+  /// Follows the message that completed a request back to the latest timer or command.
+  ///
+  /// A resend is needless if it beats an earlier copy by less than `margin`.
+  func rescue(of answer: RequestTimes.Answer, delayedMessageIDs: Set<Int>, margin: Duration)
+    -> Rescue?
+  {
+    var (chain, next): ([TraceEvent], Int?) = ([], answer.acceptance.step)
+    while let step = next, step > answer.requestStep, let (trigger, origin) = steps[step] {
+      chain.append(trigger)
+      next = origin
+    }
+    chain.reverse()
+    let isDelivery: (TraceEvent) -> Bool = {
+      if case .receive = $0.kind.unwrappingTwin { true } else { false }
+    }
+    // A request that is sent at the same time ends no wait.
+    let sendTime: Int = answer.acceptance.time.microseconds - answer.cost.latency.microseconds
+    if let event = chain.last(where: { !isDelivery($0) }),
+      case let kind = kind(
+        of: event,
+        entersView: chain.contains { $0.step >= event.step && viewEntrySteps.contains($0.step) }),
+      kind != .laterRequest || event.time.microseconds > sendTime
+    {
+      var rescue: Rescue = Rescue(kind: kind, answer: answer, event: event, chain: chain)
+      rescue.isNeedless = rescue.deliveries.contains { delivery in
+        copies[Transmission(message: delivery.message, recipient: delivery.to)]?.contains {
+          $0.step < steps[delivery.event.step]?.origin ?? 0 && $0.arrival > delivery.event.time
+            && $0.arrival <= delivery.event.time + margin
+        } == true
+      }
+      return rescue
+    }
+    let late: TraceEvent? = chain.last {
+      TracedMessage($0).map { delayedMessageIDs.contains($0.id) } == true
+    }
+    return (late ?? chain.first(where: isDelivery)).map {
+      Rescue(
+        kind: late == nil ? .timelyMessages : .lateMessage, answer: answer, event: $0, chain: chain)
+    }
+  }
+
+  private func kind(of event: TraceEvent, entersView: Bool) -> Rescue.Kind {
+    switch event.kind.unwrappingTwin {
+    case .timerFired(.client(let id), _): .clientResend(id)
+    case .timerFired(_, .viewChange) where entersView: .viewChange
+    case .timerFired(_, .idle): .heartbeat
+    case .timerFired: .retransmission
+    default: event.command.flatMap { $0.isWorkload ? nil : .command($0) } ?? .laterRequest
+    }
+  }
+}

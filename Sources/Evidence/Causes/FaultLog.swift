@@ -1,0 +1,226 @@
+internal import PBFT
+internal import Simulation
+
+/// Reads a trace, and assigns each lost, late or false message to the fault that made it so.
+struct FaultLog: Sendable {
+  private(set) var faults: [RunFault]
+  private(set) var delayedMessageIDs: Set<Int> = []
+  /// The links that each link fault affects, by the fault's index.
+  private var linkFaults: [(index: Int, links: Set<Link>)] = []
+  /// The faults behind each false or repeated message, by its ID.
+  private var falseMessages: [Int: [(index: Int, act: RunFault.Act)]] = [:]
+  /// The false messages that their recipients have buffered, to judge them later.
+  private var buffered: [TracedMessage] = []
+
+  init(_ settings: Settings) {
+    // The size of a cluster cannot be changed in a replay.
+    faults = settings.rulesDisabledByUser.filter { $0 != .clusterSize }.map {
+      RunFault(command: .rule($0, isOn: false), commandEvents: [])
+    }
+  }
+
+  /// Notes which of the earlier faults are at the primary when the question begins.
+  mutating func beginQuestion(primary: ReplicaID?) {
+    for index in faults.indices {
+      faults[index].isAtPrimary = faults[index].node == primary.map(Principal.replica)
+    }
+  }
+
+  /// Adds the step that led to `world`; `primary` is the primary before it, if it is a command.
+  mutating func add(_ events: [TraceEvent], in world: World, primary: ReplicaID?) {
+    // A command that is meant for another protocol, or finds no message, has no further event.
+    let given: Int? = events.count > 1 ? addCommand(events[0], in: world, primary: primary) : nil
+    let deviations: [Deviation] = world.deviations ?? []
+    for event in events {
+      if case .observed(let node, .judgedLater(let message, let result)) = event.kind,
+        let position = buffered.firstIndex(where: { $0.to == node && $0.message == message })
+      {
+        var copy: TracedMessage = buffered.remove(at: position)
+        copy.event = event
+        addReception(of: copy, result, in: world)
+      }
+      guard var copy = TracedMessage(event) else { continue }
+      if case .replica(let id) = copy.to { copy.isRecipientReachable = !world.isCrashed(id) }
+
+      for (index, links) in linkFaults {
+        guard let act = faults[index].command.act(onLinkIn: event.kind),
+          links.contains(Link(copy.from, copy.to)),
+          faults[index].command.linkPattern?.filter.matches(copy.message) ?? true
+        else { continue }
+        note(act, copy, by: index)
+      }
+      if given.map({ faults[$0].node != nil }) == true || !deviations.isEmpty,
+        world.links.faultEffects(for: copy.message, on: Link(copy.from, copy.to)).isCut
+      {
+        copy.isRecipientReachable = false
+      }
+      if let given, let act = faults[given].command.act(in: event.kind) {
+        note(act, copy, by: given)
+      }
+      switch event.kind {
+      case .send, .drop(_, _, _, _, .withheld):
+        for deviation in deviations where deviation.messageIDs.contains(copy.id) {
+          note(RunFault.Act(deviation.kind), copy, by: index(of: deviation.fault))
+        }
+      case .drop(_, _, _, .replica(let id), .crashed):
+        note(.missed, copy, by: index(of: .crash(id)))
+      case .receive(_, _, _, _, let result): addReception(of: copy, result, in: world)
+      default: break
+      }
+    }
+  }
+
+  private func index(of command: Command) -> Int? { faults.lastIndex { $0.command == command } }
+
+  /// Returns the index of the fault that the event's command belongs to, if any.
+  private mutating func addCommand(_ event: TraceEvent, in world: World, primary: ReplicaID?)
+    -> Int?
+  {
+    guard let command = event.command, !command.isWorkload else { return nil }
+    let inForce: [Command] = world.faultsInForce
+    for index in faults.indices
+    where faults[index].isInForce
+      && (!inForce.contains(faults[index].command) || faults[index].command == command)
+    {
+      faults[index].isInForce = false
+      if !command.beginsFault { faults[index].repair = event }
+      if case .crash = faults[index].command { faults[index].commandEvents.append(event) }
+    }
+    var given: Int?
+    if command.beginsFault {
+      // All deliveries by hand together are one choice of order.
+      given = command.deliversByHand ? faults.firstIndex(where: \.command.deliversByHand) : nil
+      if given == nil {
+        var fault: RunFault = RunFault(
+          command: command, commandEvents: [], isInForce: inForce.contains(command))
+        fault.isAtPrimary = fault.node == primary.map(Principal.replica)
+        faults.append(fault)
+      }
+      given = given ?? faults.count - 1
+      given.map { faults[$0].commandEvents.append(event) }
+    }
+    linkFaults = world.networkFaults.compactMap { fault in
+      index(of: fault.command).map { ($0, Set(fault.links.map { Link($0.from, $0.to) })) }
+    }
+    return given
+  }
+
+  private mutating func note(_ act: RunFault.Act, _ copy: TracedMessage, by index: Int?) {
+    guard let index else { return }
+    MessageGroup.add(copy, as: act, to: &faults[index].acts)
+    switch act {
+    case .delayed: delayedMessageIDs.insert(copy.id)
+    case .altered, .added: falseMessages[copy.id, default: []].append((index, act))
+    case .repeated:
+      // Either copy may be the one that arrives second.
+      let original: Int =
+        if case .duplicate(_, let id, _, _, _, _) = copy.event.kind { id } else { copy.id }
+      for id in [copy.id, original].uniqued() {
+        falseMessages[id, default: []].append((index, act))
+      }
+    default: break
+    }
+  }
+
+  /// These rules also reject the messages of correct replicas, so they say nothing about a fault.
+  private static let rulesForLateMessages: [Rule] = [
+    .active, .sameView, .replyCurrent, .viewChangingSilent, .viewChangeCurrent, .newViewCurrent,
+    .keyCurrent, .requestDuringViewChange, .recoveringSilent,
+  ]
+
+  private mutating func addReception(of copy: TracedMessage, _ result: RuleResult, in world: World)
+  {
+    guard let origins = falseMessages[copy.id], !Self.rulesForLateMessages.contains(result.rule)
+    else { return }
+    if case .replica(let id) = copy.to, world.isFaulty(id) { return }
+    if result.verdict == .kept { buffered = buffered.suffix(200) + [copy] }
+    for (index, act) in origins {
+      let reception: RunFault.Reception? =
+        switch (result.rule, result.verdict) {
+        case (.requestFresh, .accepted): .answeredAgain
+        case (_, .nothingNew):
+          act == .repeated && copy.message.kind != .status ? .ignoredAsRepeat : nil
+        case _ where act == .repeated: nil
+        case (.voteForOtherDigest, _): .mismatched
+        case (let rule, .refused): .rejected(rule)
+        default:
+          copy.message.impersonator != nil && world.rulesOff.contains(.authentic)
+            ? .acceptedForgery : nil
+        }
+      if let reception { MessageGroup.add(copy, as: reception, to: &faults[index].receptions) }
+    }
+  }
+}
+
+extension RunFault.Act {
+  fileprivate init(_ kind: Deviation.Kind) {
+    self =
+      switch kind {
+      case .withheld: .withheld
+      case .delayed: .delayed
+      case .repeated: .repeated
+      case .altered: .altered
+      case .added: .added
+      }
+  }
+}
+
+extension Command {
+  /// A restart belongs to its crash, and a link fault of size zero is a repair.
+  fileprivate var beginsFault: Bool {
+    switch self {
+    case .restartEmpty, .delay(_, .seconds(0)), .jitter(_, .seconds(0)), .lose(_, 0),
+      .duplicateLink(_, 0):
+      false
+    default: isFault
+    }
+  }
+
+  fileprivate var deliversByHand: Bool {
+    switch self {
+    case .deliver, .each(.deliver, _): true
+    default: false
+    }
+  }
+
+  /// Returns what the command does to a message in an event of its own step.
+  fileprivate func act(in event: TraceEvent.Kind) -> RunFault.Act? {
+    if deliversByHand {
+      return if case .receive = event.unwrappingTwin { .deliveredByHand } else { nil }
+    }
+    if case .forge = self, case .send = event { return .added }
+    guard reference != nil else { return nil }
+    return switch event {
+    case .drop: .lost
+    case .hold: .held
+    case .duplicate: .repeated
+    case .alter: .altered
+    default: nil
+    }
+  }
+
+  /// Returns what a link fault does to a matching message, if the event shows it.
+  fileprivate func act(onLinkIn event: TraceEvent.Kind) -> RunFault.Act? {
+    switch (self, event) {
+    case (.cut, .drop(_, _, _, _, .cut)), (.partition, .drop(_, _, _, _, .cut)),
+      (.lose, .drop(_, _, _, _, .lossy)):
+      .lost
+    case (.delay, .send(_, _, _, _, .some)), (.jitter, .send(_, _, _, _, .some)): .delayed
+    case (.holdLink, .hold): .held
+    case (.duplicateLink, .duplicate): .repeated
+    default: nil
+    }
+  }
+}
+
+extension World {
+  /// The commands of the lasting faults, other than `twin`.
+  fileprivate var faultsInForce: [Command] {
+    var commands: [Command] =
+      networkFaults.map(\.command) + machines.filter(isCrashed).map(Command.crash)
+    commands += machines.flatMap { id in activeFaults(of: id).map { $0.command(for: id) } }
+    commands += clients.map(\.id).compactMap { id in fault(of: id).map { .misbehaveClient(id, $0) }
+    }
+    return commands + settings.rulesDisabledByUser.map { .rule($0, isOn: false) }
+  }
+}

@@ -1,0 +1,108 @@
+internal import PBFT
+internal import Simulation
+
+/// Replays a run with some of its faults, and remembers the results.
+///
+/// As in `LookAhead`, a question throws until its replay is over, and asking again continues the work.
+struct FaultReplays: Sendable {
+  enum Interruption: Error { case unfinished, limitReached }
+
+  /// Other random numbers, from the first command of a fault on.
+  struct Reseeding: Hashable {
+    let seed: UInt64
+    let fault: Int
+  }
+
+  private struct Plan: Hashable {
+    let faults: Set<Int>
+    let reseeding: Reseeding?
+    var passive: [Int] = []
+  }
+
+  /// No further replay starts once the finished ones have taken this many steps.
+  static let maxSteps: Int = 1_000_000
+
+  let faults: [RunFault]
+  let actual: RunResult
+  private let entries: [RecordedRun.Entry]
+  /// The entries of each fault's commands.
+  private let entryIndices: [[Int]]
+  private let limits: ResultReplay.Limits
+  /// The replay up to the first fault, from which all others go on.
+  private var prefix: PartialReplay
+  private var results: [Plan: RunResult]
+  private var current: (plan: Plan, replay: ResultReplay)?
+  private var stepCount: Int = 0
+
+  init(of outcome: Outcome, _ faults: [RunFault], _ entries: [RecordedRun.Entry], from start: World)
+  {
+    (self.faults, self.entries, actual) = (faults, entries, RunResult(outcome))
+    let indicesByStep: [Int: Int] = Dictionary(
+      uniqueKeysWithValues: entries.indices.filter { entries[$0].command != nil }.map {
+        (entries[$0].step, $0)
+      })
+    entryIndices = faults.map { $0.commandEvents.compactMap { indicesByStep[$0.step] } }
+    limits = ResultReplay.Limits(
+      earliestEnd: outcome.world.now, ignoresViolations: outcome.earlierViolation != nil)
+    prefix = PartialReplay(
+      Array(entries.prefix(entryIndices.first?.first ?? 0)), leavingOut: [], from: start)
+    let isLoaded: Bool = outcome.world.loadInterval != nil
+    prefix.progress = RunProgress(
+      of: start, from: outcome.report.startTime,
+      to: isLoaded ? outcome.report.requests.lastRequest?.time : nil)
+    results = [Plan(faults: Set(faults.indices), reseeding: nil): actual]
+  }
+
+  /// Continues the replay that the last question needs; returns false if that is unfinished.
+  mutating func advance(steps: Int) -> Bool {
+    prefix.advance(bySteps: steps)
+    guard let plan = current?.plan else { return prefix.wasConditionMet != nil }
+    guard let result = current?.replay.advance(steps: steps) else { return false }
+    (results[plan], stepCount, current) = (
+      result, stepCount + (current?.replay.stepCount ?? 0), nil
+    )
+    return true
+  }
+
+  /// Returns the result with only the faults at these indices.
+  ///
+  /// The replica of a `passive` fault counts as faulty, but follows the protocol.
+  mutating func result(with kept: [Int], _ reseeding: Reseeding? = nil, passive: [Int] = [])
+    throws(Interruption)
+    -> RunResult
+  {
+    let plan: Plan = Plan(faults: Set(kept), reseeding: reseeding, passive: passive)
+    if let result = results[plan] { return result }
+    guard stepCount < Self.maxSteps else { throw .limitReached }
+    let omitted: [Int] = faults.indices.filter { !plan.faults.contains($0) }
+    let rules: [Rule] = omitted.compactMap {
+      if case .rule(let rule, _) = faults[$0].command, entryIndices[$0].isEmpty {
+        rule
+      } else {
+        nil
+      }
+    }
+    var entries: [RecordedRun.Entry] = entries
+    for fault in passive {
+      guard let id = faults[fault].byzantineReplica, let index = entryIndices[fault].first else {
+        continue
+      }
+      entries[index] = entries[index].replacingCommand(
+        with: .misbehave(id, FaultSpecification(.byHand)))
+    }
+    let replay: PartialReplay = prefix.continued(
+      with: entries, leavingOut: Set(omitted.flatMap { entryIndices[$0] }), enabling: rules,
+      reseeding: reseeding.map {
+        (entryIndices[$0.fault].first ?? 0, prefix.world.configuration.seed &+ $0.seed)
+      })
+    var limits: ResultReplay.Limits = limits
+    // A look-ahead is the longest part of a replay, so one that only confirms a result does without.
+    if actual.ending == .undecided {
+      limits.endingWithoutProgress = .undecided
+    } else if reseeding != nil, actual.ending != .settled {
+      limits.endingWithoutProgress = .stalled
+    }
+    current = (plan, ResultReplay(replay, limits))
+    throw .unfinished
+  }
+}

@@ -1,0 +1,121 @@
+internal import PBFT
+internal import Simulation
+
+/// Credits the checks and quorums that the trace shows to have met a fault.
+extension OutcomeCauses {
+  mutating func addDefences(of outcome: Outcome, _ replies: ReplyLog) {
+    let isSettled: Bool = outcome.ending == .settled
+    if isSettled, let lies = replies.falseReplies(to: outcome.report.requests.answered) {
+      add(.replies(lies)) { fault in
+        lies.senders.contains { id in
+          fault.node == .replica(id)
+            && (fault.command == .corruptState(id)
+              || fault.affectedKinds(by: [.altered, .added]).contains(.reply))
+        }
+      }
+    }
+    for index in undefended {
+      // The stored reply to a resend has stopped nothing if the first copy was executed.
+      if case .otherTimestamp = obstacle, case .misbehaveClient = faults[index].command { continue }
+      let checks: [MessageGroup<RunFault.Reception>] = faults[index].receptions.filter {
+        $0.lastStep > outcome.report.startStep
+      }
+      // A check that lets some forgeries pass is no defence against the fault.
+      guard !checks.contains(where: { $0.label == .acceptedForgery }), let check = checks.first
+      else { continue }
+      defences.append(([index], .check(check)))
+    }
+    if let finding = outcome.report[.repeatSkipped] {
+      add(.repeatSkipped(finding)) {
+        if case .misbehave(_, let fault) = $0.command {
+          fault.kind == .repeatRequest
+        } else {
+          false
+        }
+      }
+    }
+    guard isSettled, !result.hasViewChanged else { return }
+    addJoinThreshold(in: outcome.world)
+    guard let rescue, rescue.kind == .timelyMessages else { return }
+    if let relay = rescue.relay {
+      add(.relay(relay)) { $0.node == relay.message.author && $0[.added] != nil }
+    }
+    addQuorums(of: outcome)
+  }
+
+  private var undefended: [Int] {
+    relevantFaults.filter { index in !defences.contains { $0.faults.contains(index) } }
+  }
+
+  private mutating func add(_ defence: Defence, against isMet: (RunFault) -> Bool) {
+    let met: [Int] = undefended.filter { isMet(faults[$0]) }
+    if !met.isEmpty { defences.append((met, defence)) }
+  }
+
+  private mutating func addJoinThreshold(in world: World) {
+    guard world.supports(.certificates), !world.rulesOff.contains(.join) else { return }
+    let threshold: Int = world.settings.voteThresholds.joinViewChange
+    let heard: [Principal] = world.correctReplicas.compactMap(world.pbftReplica).filter(\.isActive)
+      .flatMap { replica in
+        replica.viewChanges.filter { $0.view > replica.view }.map { Principal.replica($0.replica) }
+      }.uniqued()
+    guard heard.count < threshold else { return }
+    add(.joinThreshold(threshold)) { fault in
+      heard.contains {
+        fault.command == .fire($0, .viewChange)
+          || fault.node == $0 && fault.affectedKinds(by: [.added]).contains(.viewChange)
+      }
+    }
+  }
+
+  /// Credits the other votes or replies, which have completed even the slowest request without a timer.
+  private mutating func addQuorums(of outcome: Outcome) {
+    guard let last = outcome.report.requests.answered.last else { return }
+    func hinders(_ fault: RunFault, _ roles: [Message.Kind.Role]) -> Bool {
+      fault.acts.contains { group in
+        group.label != .repeated && group.label != .deliveredByHand
+          && group.firstStep < last.acceptance.step && group.lastStep > last.requestStep
+          && group.kinds.contains {
+            $0 != .checkpoint && roles.contains($0.role(in: outcome.world.settings.protocol))
+          }
+      }
+    }
+    let affected: [RunFault] = undefended.map { faults[$0] }.filter {
+      hinders($0, [.propose, .vote])
+    }
+    let quorums: [QuorumOverlap.Quorum] =
+      outcome.progress.executed[last.name].map(outcome.votes.executions) ?? []
+    let quorum: QuorumOverlap.Quorum? = quorums.first { quorum in
+      quorum.step < last.acceptance.step
+        && affected.allSatisfy { $0.isOutside(quorum.members.map(Principal.replica)) }
+    }
+    if !quorums.isEmpty {
+      add(
+        .otherVotes(quorum: quorum.map { Array($0.members.prefix(outcome.world.cluster.quorum)) })
+      ) { hinders($0, [.propose, .vote]) }
+    }
+    add(.otherReplies(last.repliers)) {
+      hinders($0, [.answer])
+        && $0.isOutside(last.repliers.map(Principal.replica) + [.client(last.name.client)])
+    }
+  }
+}
+
+extension RunFault {
+  fileprivate func affectedKinds(by labels: [Act]) -> [Message.Kind] {
+    acts.filter { labels.contains($0.label) }.flatMap(\.kinds)
+  }
+
+  /// Returns whether the fault is known to affect no message between these nodes.
+  fileprivate func isOutside(_ nodes: [Principal]) -> Bool {
+    if case .partition(let sides) = command {
+      return sides.contains { nodes.allSatisfy($0.contains) }
+    }
+    let ends: [Principal?] = [command.linkPattern?.from, command.linkPattern?.to]
+    return ends.contains { $0.map(nodes.contains) == false }
+      || acts.allSatisfy {
+        !$0.senders.contains(where: nodes.contains)
+          || !$0.recipients.contains(where: nodes.contains)
+      }
+  }
+}

@@ -1,0 +1,50 @@
+internal import PBFT
+internal import Simulation
+
+extension OutcomeCauses {
+  /// Chooses the quorums behind the violation, or else those of a request that the faults have met.
+  mutating func chooseOverlap(of outcome: Outcome) {
+    let (votes, world): (VoteLog, World) = (outcome.votes, outcome.world)
+    if let violation = outcome.progress.violation {
+      return overlap = votes.overlaps(at: violation.sequence, in: world).first {
+        $0.isFailure || $0.subject == .conflictingProposals
+      }
+    }
+    let recent: [QuorumOverlap] = votes.votes.keys.sorted().suffix(100).flatMap {
+      votes.overlaps(at: $0, in: world)
+    }
+    .filter { $0.second.step > outcome.report.startStep && $0.first.digest != Batch.null.digest }
+    let mattering: [RunFault] = relevantFaults.filter(matters).map { faults[$0] }
+    let conflict: QuorumOverlap? = recent.first { pair in
+      let primary: Principal = .replica(
+        world.settings(of: pair.first.view).primary(of: pair.first.view))
+      return pair.subject == .conflictingProposals
+        && (mattering.isEmpty || mattering.contains { $0.node == primary })
+    }
+    guard conflict == nil, outcome.ending == .settled else { return overlap = conflict }
+    let changes: [QuorumOverlap] = recent.filter { $0.subject != .conflictingProposals }
+    let firstAct: Int = max(
+      mattering.compactMap(\.firstActStep).min() ?? 0, outcome.report.startStep)
+    let unfinished: [QuorumOverlap] = changes.filter { pair in
+      votes.executions(at: pair.sequence).count { $0.step <= firstAct } < world.cluster.weakQuorum
+    }
+    let slowest: SequenceNumber? = rescue.flatMap { outcome.progress.executed[$0.answer.name] }
+    // A false view-change message also puts a finished request at risk.
+    let isViewChangeAttacked: Bool = relevantFaults.contains {
+      faults[$0][.altered]?.kinds.contains { $0.role(in: world.settings.protocol) == .elect }
+        == true
+    }
+    for case .viewChange(keeps: false, let digest) in unfinished.map(\.subject) {
+      droppedRequests.append(digest)
+    }
+    overlap =
+      unfinished.first { $0.sequence == slowest } ?? unfinished.last
+      ?? (isViewChangeAttacked || rescue == nil ? changes.last : nil)
+  }
+}
+
+extension VoteLog {
+  func executions(at n: SequenceNumber) -> [Quorum] {
+    (quorums[n] ?? []).filter { if case .execution = $0.kind { true } else { false } }
+  }
+}

@@ -1,0 +1,181 @@
+package import PBFT
+package import Simulation
+
+/// Why a run has its outcome, as far as its trace and replays of it show.
+package struct OutcomeCauses: Sendable {
+  /// Why faults did not keep a request from its result.
+  package enum Defence: Sendable {
+    case check(MessageGroup<RunFault.Reception>)
+    case replies(FalseReplies)
+    case repeatSkipped(RunFinding)
+    /// Fewer than this many replicas asked for a new view (§4.5.2).
+    case joinThreshold(Int)
+    /// The request needed none of the affected votes; the quorum is given if it has no affected replica.
+    case otherVotes(quorum: [ReplicaID]?)
+    case otherReplies([ReplicaID])
+    /// A backup passed the request on to the primary (§4.1).
+    case relay(TracedMessage)
+  }
+
+  package let faults: [RunFault]
+  package let result: RunResult
+  /// Nil if the replays have established nothing.
+  package let attribution: FaultAttribution?
+  /// The faults that bear on the result, or were given or active since the question began.
+  package let relevantFaults: [Int]
+  /// What ended the wait of the slowest request.
+  package let rescue: Rescue?
+  package internal(set) var defences: [(faults: [Int], defence: Defence)] = []
+  package private(set) var obstacle: Obstacle?
+  /// The answers behind a result that violates an invariant, if they were out of date.
+  package private(set) var staleReads: [StaleRead] = []
+  /// The view in which a sequence number was executed, if it violates a lemma only in a later one.
+  package private(set) var earlierExecution: View?
+  /// The events in which replicas catch up long after the others.
+  package private(set) var catchUps: [TraceEvent] = []
+  /// The faults that the result does not need, but that the remedy has to end.
+  package private(set) var repairedByRemedy: [Int] = []
+  package internal(set) var overlap: QuorumOverlap?
+  /// The unfinished requests that had votes, and that the new view starts without.
+  package internal(set) var droppedRequests: [Digest] = []
+
+  init(
+    of outcome: Outcome, in history: History, _ reading: TraceReading,
+    _ attribution: FaultAttribution?
+  ) {
+    let faults: [RunFault] = Self.faults(
+      reading.faultLog.faults, in: outcome, attribution)
+    (self.faults, result, self.attribution) = (faults, RunResult(outcome), attribution)
+    relevantFaults = faults.indices.filter {
+      faults[$0].lasts(beyond: outcome.report.startStep) || attribution?.effect(of: $0) != .nothing
+    }
+    let requests: RequestTimes = outcome.report.requests
+    rescue = requests.slowest.flatMap {
+      outcome.ending == .settled
+        ? reading.links.rescue(
+          of: $0, delayedMessageIDs: reading.faultLog.delayedMessageIDs,
+          margin: outcome.world.configuration.mostLatency.doubled(1)) : nil
+    }
+    switch outcome.ending {
+    case .violated(let violation):
+      staleReads =
+        requests.answered.first { $0.name == violation.request }.map(reading.replies.staleReads)
+        ?? []
+      if violation.invariant == .committedMeansPrepared || violation.invariant == .decidedMeansHeld
+      {
+        earlierExecution =
+          outcome.votes.executions(at: violation.sequence).first { $0.view < violation.view }?.view
+      }
+    case .settled:
+      (obstacle, catchUps) = (
+        obstacleBeforeResult(of: outcome, in: history), Self.catchUps(in: outcome, reading)
+      )
+    case .stalled, .undecided: obstacle = lastingObstacle(of: outcome, in: history)
+    }
+    // The protocol's safeguards explain nothing once it has failed.
+    if outcome.progress.violation == nil { addDefences(of: outcome, reading.replies) }
+    chooseOverlap(of: outcome)
+    repairedByRemedy = (outcome.ending == .settled ? [] : outcome.remedy?.commands ?? []).flatMap {
+      command -> [Int] in
+      let ended: [Int] = faults.indices.filter { faults[$0].isEnded(by: command) }
+      return ended.contains(where: matters) ? [] : ended
+    }
+  }
+
+  /// Adds what only the whole run shows about its faults.
+  private static func faults(
+    _ logged: [RunFault], in outcome: Outcome, _ attribution: FaultAttribution?
+  ) -> [RunFault] {
+    var faults: [RunFault] = logged
+    let (progress, next): (RunProgress, View) = (outcome.progress, outcome.progress.firstView.next)
+    let decisiveStep: Int? =
+      switch outcome.ending {
+      case .violated: progress.violationStep
+      case .settled: progress.viewStarts.first?.event.step
+      case .stalled, .undecided: nil
+      }
+    for index in attribution?.passive ?? [] { faults[index].onlyCountsAsFaulty = true }
+    for index in attribution?.named.faults ?? [] {
+      faults[index].removeActs(after: decisiveStep ?? .max)
+    }
+    for index in faults.indices
+    where outcome.ending == .settled && progress.view > next && progress.view.epoch == next.epoch {
+      faults[index].isAtNextPrimary =
+        faults[index].node == .replica(outcome.world.settings.primary(of: next))
+    }
+    return faults
+  }
+
+  /// Returns whether leaving a fault out changes the result, or whether that is unknown.
+  package func matters(_ fault: Int) -> Bool {
+    attribution?.effect(of: fault) != .nothing
+      || attribution?.alternatives.contains { $0.faults.contains(fault) } == true
+  }
+
+  private func obstacleBeforeResult(of outcome: Outcome, in history: History) -> Obstacle? {
+    if result.hasViewChanged {
+      guard let timeout = outcome.timeoutsBeforeNewView else { return nil }
+      let obstacle: Obstacle? = Obstacle(beforeTimeoutIn: history.world(at: timeout.first.step - 1))
+      // After a fault, a request can be under way at a timeout that is long enough by itself.
+      if case .shortTimeout = obstacle, attribution?.named.faults.isEmpty != true { return nil }
+      return obstacle
+    }
+    guard let rescue, rescue.deliveries.contains(where: { $0.message.kind == .checkpoint }) else {
+      return nil
+    }
+    return Obstacle(fullLogIn: history.world(at: rescue.event.step - 1))
+  }
+
+  /// Returns an obstacle only if the decisive faults are known to produce it.
+  private func lastingObstacle(of outcome: Outcome, in history: History) -> Obstacle? {
+    guard let decisive = attribution?.decisive else { return result.obstacle }
+    if case .tooFewRunning = result.obstacle, case .tooFewRunning = decisive.result.obstacle {
+      return result.obstacle
+    }
+    guard result.obstacle == nil else {
+      return result.obstacle == decisive.result.obstacle ? result.obstacle : nil
+    }
+    for fault in decisive.faults.map({ faults[$0] }) where fault.isInForce {
+      if case .partition(let sides) = fault.command,
+        let obstacle = Obstacle(partition: sides, in: outcome.world)
+      {
+        return obstacle
+      }
+    }
+    guard
+      relevantFaults.allSatisfy({ decisive.faults.contains($0) || faults[$0].firstActStep == nil })
+    else { return nil }
+    var wait: Wait? = outcome.waits.first
+    if result.hasViewChanged {
+      guard let step = outcome.timeoutsBeforeNewView?.first.step,
+        outcome.progress.lastAdvance.step < step
+      else { return nil }
+      wait = Diagnosis(of: history.world(at: step - 1)).waits.first
+    }
+    guard let fact = wait?.missing.fact, fact.missingCount != nil else { return nil }
+    return .missing(fact, isBeforeTimeout: result.hasViewChanged)
+  }
+
+  private static func catchUps(in outcome: Outcome, _ reading: TraceReading) -> [TraceEvent] {
+    let usualEnd: Instant? = outcome.report.requests.answered.last.map {
+      $0.acceptance.time + outcome.world.configuration.mostLatency.doubled(1)
+    }
+    return reading.finalExecutions.filter { event in
+      event.time >= usualEnd ?? .start
+        && outcome.world.correctReplicas.contains { event.kind.participant == .replica($0) }
+    }
+  }
+}
+
+extension Outcome {
+  /// The first timers that expired by themselves, if they began the change to the first new view.
+  package var timeoutsBeforeNewView: RunFinding? {
+    guard let start = progress.viewStarts.first else { return nil }
+    for case .timeout(let view, _) in report.findings.map(\.kind) where view <= start.view {
+      return report[.timeout(view, isForced: false)].flatMap {
+        $0.first.step < start.event.step ? $0 : nil
+      }
+    }
+    return nil
+  }
+}

@@ -1,0 +1,110 @@
+package import PBFT
+package import Simulation
+
+/// A fault of a run, with the events that show what it did.
+package struct RunFault: Sendable {
+  /// What a fault did to a message.
+  package enum Act: Hashable, Sendable {
+    case lost, held, delayed, repeated, withheld, altered, added, deliveredByHand
+    /// The message arrived at the crashed replica.
+    case missed
+  }
+
+  /// What a correct node did with a message that the fault had altered, added or repeated.
+  package enum Reception: Hashable, Sendable {
+    case rejected(Rule)
+    /// The vote does not match the proposal, and so does not count (§4.2).
+    case mismatched
+    case ignoredAsRepeat
+    /// The request has been executed before, so the replica sends the stored reply (§4.1).
+    case answeredAgain
+    /// The message counts, although it is signed in another's name.
+    case acceptedForgery
+  }
+
+  package let command: Command
+  /// The events of its commands, such as a crash and its restart; none for a rule that the settings disable.
+  package internal(set) var commandEvents: [TraceEvent]
+  /// The command that ended the fault.
+  package internal(set) var repair: TraceEvent?
+  /// In the order of their first messages.
+  package internal(set) var acts: [MessageGroup<Act>] = []
+  package internal(set) var receptions: [MessageGroup<Reception>] = []
+  /// Whether its replica was the primary when the fault began, or when the question did.
+  package internal(set) var isAtPrimary: Bool = false
+  /// Whether its replica should have led the first new view, and the view had to change again.
+  package internal(set) var isAtNextPrimary: Bool = false
+  /// Whether the violation needs none of its acts, but only that the invariants disregard its replica.
+  package internal(set) var onlyCountsAsFaulty: Bool = false
+  /// Whether it has been neither repaired nor replaced; false for a fault that acts only once.
+  var isInForce: Bool = true
+
+  package subscript(act: Act) -> MessageGroup<Act>? { acts.first { $0.label == act } }
+
+  /// The node that has the fault; nil for a fault of the network or a disabled rule.
+  package var node: Principal? {
+    switch command {
+    case .crash(let id), .corruptState(let id), .timeout(let id, _), .silence(let id),
+      .equivocate(let id, _), .misbehave(let id, _), .twin(let id, _):
+      .replica(id)
+    case .misbehaveClient(let id, _): .client(id)
+    case .fire(let node, _): node
+    case .forge(let forgery): .replica(forgery.from)
+    default: nil
+    }
+  }
+
+  /// The replica whose messages the fault changes or makes up.
+  var byzantineReplica: ReplicaID? {
+    switch command {
+    case .silence(let id), .equivocate(let id, _), .misbehave(let id, _): id
+    case .forge(let forgery): forgery.from
+    default: nil
+    }
+  }
+
+  package var losesDisk: Bool { if case .restartEmpty? = repair?.command { true } else { false } }
+
+  /// The step at which it first changed a message or a node; nil if it never did.
+  package var firstActStep: Int? {
+    switch command {
+    case .crash, .corruptState, .fire, .spreadTimers, .timeout, .rule, .twin:
+      commandEvents.first?.step ?? 0
+    default: acts.map(\.firstStep).min()
+    }
+  }
+
+  /// The step from which another node could notice it; nil if other faults have hidden all its acts.
+  var firstNoticeableStep: Int? {
+    if case .crash = command { return firstActStep }
+    return acts.isEmpty
+      ? firstActStep : acts.filter(\.hasReachableRecipient).map(\.example.step).min()
+  }
+
+  /// Forgets the kinds of act that began after a step, and so cannot have caused it.
+  mutating func removeActs(after step: Int) {
+    guard acts.contains(where: { $0.firstStep <= step }) else { return }
+    acts.removeAll { $0.firstStep > step }
+    receptions.removeAll { reception in
+      !acts.contains { $0.label != .withheld && $0.kinds.contains(reception.kinds[0]) }
+    }
+  }
+
+  func isEnded(by repair: Command) -> Bool {
+    switch (repair, command) {
+    case (.restart(let id), .crash(let other)): isInForce && id == other
+    case (.rule(let rule, _), .rule(let other, _)): isInForce && rule == other
+    case (.honest(let id), _): isInForce && byzantineReplica == id
+    case (.honestClient(let id), .misbehaveClient(let other, _)): isInForce && id == other
+    case (.heal, .partition): isInForce
+    case (.heal, _): isInForce && command.linkPattern != nil
+    default: false
+    }
+  }
+
+  /// Returns whether it was in force, or acted, after a step.
+  func lasts(beyond step: Int) -> Bool {
+    commandEvents.contains { $0.step > step } || acts.contains { $0.lastStep > step }
+      || isInForce && acts.isEmpty && firstActStep != nil
+  }
+}

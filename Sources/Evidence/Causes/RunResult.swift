@@ -1,0 +1,96 @@
+package import PBFT
+package import Simulation
+
+/// What a run and its replays are compared by.
+package struct RunResult: Sendable {
+  package enum Ending: Hashable, Sendable {
+    case settled, stalled, undecided
+    case violated(Invariant)
+  }
+
+  package let ending: Ending
+  /// Whether a new view started; for a violation, before it.
+  package let hasViewChanged: Bool
+  package let viewChangeCount: Int
+  package let waitingClients: [ClientID]
+  package let laggingReplicas: [ReplicaID]
+  package let slowest: RequestTimes.Cost?
+  package let resultCount: Int
+  /// In microseconds.
+  private let meanLatency: Int
+  /// The range of one message's latency, in microseconds.
+  private let latencySpread: Int
+  let obstacle: Obstacle?
+
+  init(_ ending: Ending, _ progress: RunProgress, in world: World) {
+    let lastStep: Int = if case .violated = ending { progress.violationStep } else { .max }
+    let answers: [RequestTimes.Answer] = progress.requests.answered
+    self.ending = ending
+    hasViewChanged = progress.viewStarts.contains { $0.event.step <= lastStep }
+    viewChangeCount = max(
+      world.viewChangeCount(from: progress.firstView, to: progress.view), progress.viewStarts.count)
+    waitingClients = progress.requests.waiting.map(\.client).uniqued()
+    laggingReplicas = world.replicas(behind: progress.lastSequence)
+    (slowest, resultCount) = (progress.requests.slowest?.cost, answers.count)
+    meanLatency = answers.reduce(0) { $0 + $1.cost.latency.microseconds } / max(answers.count, 1)
+    latencySpread =
+      world.configuration.mostLatency.microseconds - world.configuration.leastLatency.microseconds
+    obstacle =
+      ending == .stalled || ending == .undecided ? Obstacle(atEndOf: progress, in: world) : nil
+  }
+
+  init(_ outcome: Outcome) {
+    let ending: Ending =
+      switch outcome.ending {
+      case .settled: .settled
+      case .stalled: .stalled
+      case .undecided: .undecided
+      case .violated(let violation): .violated(violation.invariant)
+      }
+    self.init(ending, outcome.progress, in: outcome.world)
+  }
+
+  func isSameKind(as other: RunResult) -> Bool {
+    ending == other.ending && hasViewChanged == other.hasViewChanged
+  }
+
+  /// Returns whether the requests wait longer than other latencies and timer jitter would explain.
+  package func isSlower(than other: RunResult) -> Bool {
+    guard let own = slowest?.latency.microseconds, let others = other.slowest?.latency.microseconds
+    else { return false }
+    let tolerance: Int = 2 * latencySpread + min(own, others) / 25
+    return own - others > tolerance
+      || others - own <= tolerance && meanLatency - other.meanLatency > tolerance
+  }
+
+  /// Returns the main difference between this result and that of the run without a fault.
+  func effect(comparedWith other: RunResult) -> FaultEffect {
+    guard isSameKind(as: other) else { return .other }
+    if case .violated = ending { return .nothing }
+    let lagging: [ReplicaID] = laggingReplicas.filter { !other.laggingReplicas.contains($0) }
+    guard ending == .settled else {
+      let blocked: [ClientID] = waitingClients.filter { !other.waitingClients.contains($0) }
+      guard blocked.isEmpty, resultCount == other.resultCount else {
+        return blocked.isEmpty ? .other : .blocks(blocked)
+      }
+      return isSlower(than: other) ? .delay : lagging.isEmpty ? .nothing : .leavesBehind(lagging)
+    }
+    if isSlower(than: other) {
+      return viewChangeCount > other.viewChangeCount ? .furtherViewChange : .delay
+    }
+    if other.isSlower(than: self) { return .speedUp }
+    if !lagging.isEmpty { return .leavesBehind(lagging) }
+    return viewChangeCount > other.viewChangeCount
+      ? .furtherViewChange : viewChangeCount < other.viewChangeCount ? .other : .nothing
+  }
+}
+
+/// What a fault changes that is not needed for the kind of result.
+package enum FaultEffect: Hashable, Sendable {
+  case nothing, delay, speedUp, furtherViewChange
+  case blocks([ClientID])
+  case leavesBehind([ReplicaID])
+  case other
+  /// The run differs without the fault, but other random numbers alone can make it differ so.
+  case unclear
+}

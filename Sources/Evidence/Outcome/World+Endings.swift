@@ -1,0 +1,53 @@
+package import PBFT
+package import Simulation
+
+/// The tests that end both a run and its replays.
+extension World {
+  /// Whether no client waits, no message is about to arrive, and no view change is under way.
+  package var isAtRest: Bool {
+    !hasImminentMessage && clients.allSatisfy { $0.outstandingRequest == nil }
+      && !clusterView.isChanging
+  }
+
+  /// Returns whether the correct replicas have executed `sequence`, and have nothing left to do.
+  func hasSettled(upTo sequence: SequenceNumber) -> Bool {
+    let isLoaded: Bool = loadInterval != nil
+    guard replicas(behind: sequence).isEmpty, isLoaded || !hasImminentMessage else { return false }
+    return isLoaded
+      || isAtRest && replicaGoal(in: clusterView) == nil && inFlight.allSatisfy(\.isHeld)
+        && (settings.idleInterval != nil || !pendingTimers.contains { $0.name == .viewChange })
+  }
+
+  /// The requests that clients have sent or queued, and that have no result yet.
+  var pendingRequests: [RequestName] {
+    clients.flatMap { client in
+      ([client.outstandingRequest].compactMap(\.self) + client.pipelinedRequests.map(\.request)).map
+      { RequestName($0) }
+        + client.queue.indices.map {
+          RequestName(client.id, Timestamp(client.lastTimestamp.number + $0 + 1))
+        }
+    }
+  }
+}
+
+extension TrialRun {
+  /// Creates the look-ahead that decides whether a run without progress has stalled.
+  init(pastStallOf progress: RunProgress, in world: World) {
+    let views: [View] = progress.viewStarts.filter { $0.event.step > progress.lastAdvance.step }
+      .map(\.view)
+    self.init(
+      from: world,
+      towards: .anyResult(
+        progress.requests.waiting,
+        triedViews: views.first.map { 1 + world.viewChangeCount(from: $0, to: progress.view) } ?? 0)
+    )
+  }
+}
+
+extension World {
+  /// Counts the views after `first` up to `last`, or in Multi-Paxos the rounds.
+  package func viewChangeCount(from first: View, to last: View) -> Int {
+    if settings.protocol.hasBallots { return last.epoch - first.epoch }
+    return last.numberInEpoch - (first.epoch == last.epoch ? first.numberInEpoch : 0)
+  }
+}

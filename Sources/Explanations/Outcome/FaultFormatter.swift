@@ -1,0 +1,269 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Says what faults have done, with one clause for those that are alike.
+struct FaultFormatter {
+  private enum Clause: Hashable {
+    case node(Principal, title: String, singular: String, plural: String?)
+    case traffic(subject: String, from: [Principal], to: [Principal], predicate: String)
+    case rule(Rule)
+    case text(String)
+  }
+
+  let formatter: EventFormatter
+
+  func clauses(_ faults: [RunFault]) -> [String] {
+    var groups: [[Clause]] = []
+    for clause in faults.map({ clause($0, among: faults) }).uniqued() {
+      if let index = groups.firstIndex(where: { $0.allSatisfy { areAlike($0, clause) } }) {
+        groups[index].append(clause)
+      } else {
+        groups.append([clause])
+      }
+    }
+    var texts: [(node: Principal?, text: String)] = []
+    for group in groups {
+      guard group.count == 1, case .node(let node, _, let predicate, _) = group[0] else {
+        texts.append((nil, text(group)))
+        continue
+      }
+      if let index = texts.firstIndex(where: { $0.node == node }) {
+        texts[index].text += " and " + predicate
+      } else {
+        texts.append((node, text(group)))
+      }
+    }
+    return texts.map(\.text)
+  }
+
+  /// Describes a fault of the network or of a client from its command alone.
+  func clause(_ command: Command) -> String {
+    if case .misbehaveClient(let id, let fault) = command {
+      return "\(id) \(fault.title(under: formatter.settings))"
+    }
+    return text([traffic(command, nil, period: "")])
+  }
+
+  private func areAlike(_ first: Clause, _ second: Clause) -> Bool {
+    switch (first, second) {
+    case (.node(_, _, let one, _), .node(_, _, let other, _)): one == other
+    case (
+      .traffic(let subject, let from, let to, let predicate),
+      .traffic(let subject2, let from2, let to2, let predicate2)
+    ):
+      (subject, predicate, from.isEmpty, to.isEmpty) == (
+        subject2, predicate2, from2.isEmpty, to2.isEmpty
+      ) && (from == from2 || to == to2)
+    case (.rule, .rule): true
+    default: false
+    }
+  }
+
+  private func text(_ group: [Clause]) -> String {
+    var (nodes, recipients, rules): ([Principal], [Principal], [String]) = ([], [], [])
+    for case .node(let node, _, _, _) in group { nodes.append(node) }
+    for case .traffic(_, let from, let to, _) in group {
+      (nodes, recipients) = (nodes + from, recipients + to)
+    }
+    for case .rule(let rule) in group { rules.append("`\(rule.name)`") }
+    switch group[0] {
+    case .text(let text): return text
+    case .rule:
+      return rules.count == 1
+        ? "the rule \(rules[0]) is disabled" : "the rules \(rules.joinedAsList()) are disabled"
+    case .node(let node, let title, let singular, let plural):
+      if Set(nodes).count == 1 { return "\(title)\(node) \(singular)" }
+      return plural.map { "\(nodes.names) \($0)" } ?? "each of \(nodes.names) \(singular)"
+    case .traffic(let subject, _, _, let predicate):
+      return subject + (nodes.isEmpty ? "" : " from \(nodes.names)")
+        + (recipients.isEmpty ? "" : " to \(recipients.names)") + " " + predicate
+    }
+  }
+
+  private func clause(_ fault: RunFault, among faults: [RunFault]) -> Clause {
+    let period: String = fault.repair.map { " until \(formatter.secondsText($0.time))" } ?? ""
+    if let node = fault.node {
+      let (singular, plural): (String, String?) = predicate(
+        of: fault, among: faults, period: period)
+      return .node(
+        node,
+        title: fault.isAtPrimary || fault.isAtNextPrimary
+          ? "the \(fault.isAtPrimary ? "" : "next ")\(formatter.terms.primary) " : "",
+        singular: singular, plural: plural)
+    }
+    switch fault.command {
+    case .rule(let rule, _):
+      return period.isEmpty ? .rule(rule) : .text(text([.rule(rule)]) + period)
+    case .spreadTimers: return .text("the timers are moved by hand")
+    case .deliver, .each(.deliver, _): return .text("messages are delivered by hand")
+    default:
+      return fault.acts.isEmpty
+        ? .text("`\(fault.command.text)` is given")
+        : traffic(fault.command, fault.acts[0], period: period)
+    }
+  }
+
+  private func traffic(_ command: Command, _ messages: MessageGroup<RunFault.Act>?, period: String)
+    -> Clause
+  {
+    if case .partition(let groups) = command { return .text(partition(groups) + period) }
+    let pattern: LinkPattern? = command.linkPattern
+    let (kinds, isOne): ([Message.Kind], Bool) = (
+      messages?.kinds ?? [pattern?.filter.kind].compactMap(\.self), messages?.count == 1
+    )
+    var subject: String = isOne ? "one \(kinds[0].rawValue)" : kinds.pluralNames
+    switch command {
+    case .lose(_, ..<100), .duplicateLink(_, ..<100): if !isOne { subject = "some " + subject }
+    default: if pattern == nil, !isOne { subject = "\(messages?.count ?? 0) " + subject }
+    }
+    if let views = pattern?.filter.views, views.lowerBound == views.upperBound {
+      subject += " of \(formatter.label(views.lowerBound))"
+    }
+    if let n = pattern?.filter.sequences, n.lowerBound == n.upperBound {
+      subject += " for \(n.lowerBound.label)"
+    }
+    let predicate: String =
+      (isOne ? "is " : "are ") + fate(under: command, messages?.label)
+      + (isOne && messages?.label != .held ? "" : period)
+    func end(_ seen: [Principal]?, _ given: Principal?) -> [Principal] {
+      seen.flatMap { $0.count == 1 ? $0 : nil }
+        ?? (pattern?.bothWays == true ? [] : [given].compactMap(\.self))
+    }
+    if let pattern, pattern.bothWays,
+      case let ends = [pattern.from, pattern.to].compactMap(\.self), !ends.isEmpty,
+      messages?.senders.count != 1, messages?.recipients.count != 1
+    {
+      guard ends.count == 2 else {
+        return .text("\(subject) to and from \(ends.names) \(predicate)")
+      }
+      return .traffic(
+        subject: subject, from: [ends[0]], to: [ends[1]], predicate: "and back " + predicate)
+    }
+    return .traffic(
+      subject: subject, from: end(messages?.senders, pattern?.from),
+      to: end(messages?.recipients, pattern?.to), predicate: predicate)
+  }
+
+  private func fate(under command: Command, _ act: RunFault.Act?) -> String {
+    switch (command, act) {
+    case (.delay, _), (.jitter, _): "delayed"
+    case (.holdLink, _), (_, .held): "held back"
+    case (.duplicateLink, _), (_, .repeated): "duplicated"
+    case (.alter(_, .corrupt), _): "damaged"
+    case (_, .altered): "altered"
+    default: "lost"
+    }
+  }
+
+  /// An unlisted replica belongs to the first group.
+  private func partition(_ groups: [[Principal]]) -> String {
+    let unlisted: [Principal] = (0..<formatter.settings.machineCount).map {
+      .replica(ReplicaID($0))
+    }.filter { !groups.joined().contains($0) }
+    guard groups.count == 2 else {
+      return "a partition splits the network into \(groups.count) parts"
+    }
+    let sides: [[Principal]] = [groups[0] + unlisted, groups[1]]
+    return
+      "a partition separates \(sides[1].filter { !sides[0].contains($0) }.names) from \(sides[0].filter { !sides[1].contains($0) }.names)"
+  }
+
+  private func predicate(of fault: RunFault, among faults: [RunFault], period: String) -> (
+    String, String?
+  ) {
+    func forms(_ singular: String, _ plural: String, _ rest: String) -> (String, String?) {
+      (singular + rest, plural + rest)
+    }
+    switch fault.command {
+    case _ where fault.onlyCountsAsFaulty: return forms("counts", "count", " as faulty")
+    case .crash where fault.repair == nil: return forms("has", "have", " crashed")
+    case .crash where fault.repair?.time == fault.commandEvents[0].time:
+      return fault.losesDisk
+        ? ("loses its disk", "lose their disks")
+        : ("restarts from its disk", "restart from their disks")
+    case .crash where fault.losesDisk:
+      return ("is down\(period) and loses its disk", "are down\(period) and lose their disks")
+    case .crash: return forms("is", "are", " down" + period)
+    case .corruptState: return ("has a corrupted state", "have corrupted states")
+    case .fire(_, .viewChange): return forms("is", "are", " made to time out")
+    case .fire(_, let name): return ("has its \(name.keyword) timer fired by hand", nil)
+    case .timeout(_, let duration):
+      return forms("has", "have", " a timeout of \(duration.textInLargestUnit)\(period)")
+    case .twin: return forms("runs", "run", " as two copies")
+    case .forge:
+      let kinds: [Message.Kind] = faults.filter {
+        if case .forge = $0.command { $0.node == fault.node } else { false }
+      }.flatMap(\.acts).flatMap(\.kinds)
+      return forms(
+        "makes", "make",
+        " up " + (kinds.count == 1 ? "one \(kinds[0].rawValue)" : kinds.uniqued().pluralNames))
+    case _ where fault.acts.isEmpty: return forms("counts", "count", " as faulty")
+    case .silence: return forms("is", "are", " silent" + period)
+    default: return (misbehaviour(of: fault) + period, nil)
+    }
+  }
+
+  /// Describes the messages that a faulty node has really changed.
+  private func misbehaviour(of fault: RunFault) -> String {
+    guard let act = fault[.added] ?? fault.acts.first(where: { $0.label != .withheld }) else {
+      let withheld: MessageGroup<RunFault.Act> = fault.acts[0]
+      let text: String = "withholds \(withheld.kinds.pluralNames)"
+      return switch fault.command {
+      case .equivocate(_, let plan) where plan.colludingPrimary == nil:
+        text + " (it waits for two requests to equivocate with)"
+      case .misbehave(_, let fault) where fault.target.recipients != nil:
+        "\(text) from \(withheld.recipients.names)"
+      default: text
+      }
+    }
+    switch fault.command {
+    case .equivocate(_, let plan):
+      if let primary = plan.colludingPrimary { return "votes for each proposal of \(primary)" }
+      guard act.label == .added else {
+        return (fault[.withheld].map { "withholds \($0.kinds.pluralNames) and " } ?? "")
+          + "sends wrong votes to \(act.recipients.names)"
+      }
+      let isSilent: Bool = !plan.votes && !act.kinds.contains(.commit)
+      return "proposes conflicting requests" + (isSilent ? " and then falls silent" : "")
+    case .misbehaveClient(_, let kind):
+      guard kind == .oldTimestamps,
+        case .request(let request)? = TracedMessage(act.example)?.message
+      else { return kind.title(under: formatter.settings) }
+      return
+        "sends its request with timestamp \(request.timestamp.number) instead of \(request.timestamp.number + 1)"
+    case .misbehave(_, let fault) where fault.kind != .bogusState || act.kinds.contains(.data):
+      return formatter.misbehaviourPhrase(.misconduct(fault))
+    default: return "sends wrong \(act.kinds.pluralNames)"
+    }
+  }
+}
+
+extension [Message.Kind] {
+  var pluralNames: String {
+    (1...2).contains(count) ? map(\.pluralName).joinedAsList() : "messages"
+  }
+}
+
+extension [Principal] {
+  /// The replicas and then the clients, by name, or by number if there are more than three.
+  var names: String {
+    var (replicas, clients): ([ReplicaID], [ClientID]) = ([], [])
+    for node in uniqued() {
+      switch node {
+      case .replica(let id): replicas.append(id)
+      case .client(let id): clients.append(id)
+      }
+    }
+    return
+      ((replicas.count > 3 ? ["\(replicas.count) replicas"] : replicas.sorted().map(\.description))
+      + (clients.count > 3 ? ["\(clients.count) clients"] : clients.sorted().map(\.description)))
+      .joinedAsList()
+  }
+
+  /// Returns the names with the form of a verb that agrees with them.
+  func with(_ plural: String, _ singular: String? = nil) -> String {
+    "\(names) \(Set(self).count == 1 ? singular ?? plural + "s" : plural)"
+  }
+}

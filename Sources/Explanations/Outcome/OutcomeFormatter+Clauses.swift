@@ -1,0 +1,176 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// One clause for each finding, obstacle, defence and rescue.
+extension OutcomeFormatter {
+  func description(of finding: RunFinding) -> String {
+    description(of: finding.kind, at: finding.nodes)
+  }
+
+  func description(of kind: RunFinding.Kind, at nodes: [Principal]) -> String {
+    switch kind {
+    case .readAnswered: "\(nodes.with("answer")) the read directly, without ordering it"
+    case .executedTentatively: "\(nodes.with("execute")) tentatively, without waiting for COMMITs"
+    case .requestResent: "\(nodes.with("resend")) the request"
+    case .repeatSkipped: "\(nodes.with("skip")) the repeat, which has the same timestamp"
+    case .timeout(_, isForced: true): "\(nodes.with("are", "is")) made to time out"
+    case .timeout: "\(nodes.with("time")) out"
+    case .executed: "\(nodes.with("execute")) a request"
+    case .nullExecuted: "\(nodes.with("execute")) a null request"
+    case .rolledBack: "\(nodes.with("roll")) back a tentative execution"
+    case .stateFetched: "\(nodes.with("fetch", "fetches")) a checkpoint's state"
+    case .checkpointStable: "a checkpoint becomes stable at \(nodes.names)"
+    case .membersChanged: "\(nodes.with("adopt")) the new membership"
+    case .violated(let invariant): "\(invariant.name) is violated"
+    }
+  }
+
+  func clause(_ obstacle: Obstacle) -> String {
+    switch obstacle {
+    case .tooFewRunning([], _): "no replica is running"
+    case .tooFewRunning(let ids, let quorum):
+      "only \(ids.map(Principal.replica).with("are", "is")) running, and a quorum is \(quorum)"
+    case .tooFewInView(let ids, let view, let quorum):
+      "only \(ids.map(Principal.replica).with("remain")) in \(formatter.label(view)), and a quorum is \(quorum)"
+    case .primaryHasLeft(let id, let view):
+      "\(id) has left \(formatter.label(view)), and proposes nothing more"
+    case .noSideHasQuorum(let quorum): "no side has a quorum of \(quorum)"
+    case .fullLog(let high): "with no new stable checkpoint, the log is full at H = \(high.number)"
+    case .tooFewReplies: "the request is executed, but the client gets too few matching replies"
+    case .otherTimestamp(let n):
+      "it is executed at \(n.label), and the replies do not match the timestamp that the client expects"
+    case .shortTimeout(let timeout):
+      "the request takes longer than the timeout of \(timeout.textInLargestUnit)"
+    case .missing(let fact, let isBeforeTimeout):
+      (isBeforeTimeout ? "before the first timeout, " : "") + formatter.briefDescription(fact)
+    }
+  }
+
+  func clause(_ reads: [StaleRead]) -> String {
+    "\(reads.map { Principal.replica($0.replica) }.with("answer")) the read from a stale state, without \((reads.map(\.missing).max() ?? .zero).label)"
+  }
+
+  func clause(_ defence: OutcomeCauses.Defence) -> String {
+    switch defence {
+    case .check(let group): clause(group, at: group.recipients)
+    case .replies(let lies): clause(lies)
+    case .repeatSkipped(let finding): description(of: finding)
+    case .joinThreshold(let count):
+      "the others join only after \(count) replicas have asked"
+        + (count == world.cluster.weakQuorum ? " (f + 1)" : "")
+    case .otherVotes(let quorum?): "\(quorum.map(Principal.replica).with("are", "is")) a quorum"
+    case .otherVotes: "the other votes are enough"
+    case .relay(let copy): "\(copy.from) forwards the request to \(copy.to)"
+    case .otherReplies(let ids):
+      "the client needs only what \(ids.map(Principal.replica).with("reply", "replies"))"
+    }
+  }
+
+  func clause(_ group: MessageGroup<RunFault.Reception>, at nodes: [Principal]) -> String {
+    let messages: String = group.count == 1 ? group.kinds[0].rawValue : group.kinds.pluralNames
+    switch group.label {
+    case .rejected(.newViewComputed):
+      return
+        "\(nodes.with("recompute")) the re-proposals (O) and \(nodes.count == 1 ? "rejects" : "reject") the NEW-VIEW of \(group.senders.names)"
+    case .rejected(let rule):
+      return
+        "\(nodes.with("reject")) \(group.count == 1 ? "one " : "")\(messages) from \(group.senders.names) (\(formatter.briefReasons(rejectedBy: rule).first ?? "rule \(rule.name)"))"
+    case .mismatched: return "\(nodes.with("count")) only votes that match the proposal"
+    case .ignoredAsRepeat: return "\(nodes.with("ignore")) the repeated \(messages)"
+    case .answeredAgain:
+      return "\(nodes.with("send")) the stored reply again, without a second execution"
+    case .acceptedForgery:
+      let author: Principal? = TracedMessage(group.example)?.message.author
+      return
+        "\(nodes.with("accept")) what \(group.senders.with("send")) in the name of \([author].compactMap(\.self).names)"
+    }
+  }
+
+  private func clause(_ lies: FalseReplies) -> String {
+    let (client, count): (ClientID, Int) = (lies.answer.name.client, lies.answer.repliers.count)
+    let need: String =
+      world.settings.executesTentatively && count < world.cluster.quorum
+      ? "\(client) needs \(world.cluster.quorum) matching tentative replies or \(count) committed ones"
+      : "\(client) needs \(count) matching replies"
+        + (count == world.cluster.weakQuorum ? " (f + 1)" : "")
+    return switch lies.fate {
+    case .enoughButLate:
+      "true replies reach \(client) first, and the result is correct only for that reason"
+    case .outvoted where lies.senders.count >= count:
+      "\(need), and the false ones differ from each other"
+    case .outvoted:
+      "\(need), and the true ones outvote \(lies.senders.map(Principal.replica).names)"
+    case .late: "\(need), and has them before any false one arrives"
+    }
+  }
+
+  func clause(_ rescue: Rescue) -> String {
+    let node: String = [rescue.event.kind.participant].compactMap(\.self).names
+    switch rescue.kind {
+    case .timelyMessages, .lateMessage:
+      return TracedMessage(rescue.event).map {
+        "the \(rescue.kind == .lateMessage ? "delayed " : "")\($0.message.kind.rawValue) from \($0.from) reaches \($0.to)"
+      } ?? ""
+    case .viewChange: return "\(node) times out"
+    case .clientResend(let id):
+      let sequel: String? =
+        rescue.senderOfStoredReply.map {
+          ", and \($0) sends the stored reply again, without a second execution"
+        }
+        ?? rescue.relay.map { ", and \($0.from) forwards it to \($0.to)" }
+      return "\(id) resends \(id == rescue.answer.name.client ? "the" : "its own") request"
+        + (sequel ?? "")
+    case .retransmission:
+      guard let copy = rescue.firstUsefulMessage, copy.message.kind != .reply else {
+        return "\(node) asks for missing messages"
+      }
+      let (name, wasAskedFor): (String, Bool) = (
+        copy.message.kind.rawValue, rescue.deliveries.first?.event != copy.event
+      )
+      return wasAskedFor && rescue.event.kind.participant == copy.to
+        ? "\(node) asks for what it lacks, and gets the \(name) from \(copy.from)"
+        : "a timer at \(node) expires, and \(copy.from) sends the \(name) to \(copy.to)"
+    case .heartbeat:
+      return
+        "\(node) sends its next \(formatter.protocol.hasCertificates ? "null request" : "heartbeat")"
+    case .laterRequest: return "another request is sent"
+    case .command(.restart(let id)), .command(.restartEmpty(let id)): return "\(id) restarts"
+    case .command(.heal):
+      return "the links are healed"
+        + (rescue.firstUsefulMessage.map {
+          ", and \($0.to) gets the \($0.message.kind.rawValue) from \($0.from)"
+        } ?? "")
+    case .command(let command): return "`\(command.text)` is given"
+    }
+  }
+
+  /// Describes the result of a replay.
+  func summary(of result: RunResult) -> String {
+    let count: Int = result.viewChangeCount
+    let views: String =
+      result.hasViewChanged
+      ? count == 1 ? "one \(viewChangeNoun)" : "\(count) \(viewChangeNoun)s"
+      : "no \(viewChangeNoun)"
+    let waiting: [Principal] = result.waitingClients.map(Principal.client)
+    switch result.ending {
+    case .violated(let invariant):
+      return
+        "\(invariant.name) is violated\(result.hasViewChanged ? " in a later \(formatter.terms.view)" : "")"
+    case .undecided: return "the run is undecided"
+    case .stalled:
+      return
+        "\(waiting.with("are", "is")) left waiting after \(pluralised(result.resultCount, "result")), with \(views)"
+    case .settled:
+      let lagging: String =
+        result.laggingReplicas.isEmpty
+        ? ""
+        : ", and \(result.laggingReplicas.map(Principal.replica).with("are", "is")) left behind"
+      return
+        (result.slowest.map {
+          "the \(result.resultCount > 1 ? "slowest " : "")result comes after \(seconds($0.latency))"
+        } ?? "the run settles") + ", with \(views)\(lagging)"
+    }
+  }
+}

@@ -1,0 +1,94 @@
+internal import Evidence
+internal import Explanations
+internal import PBFT
+internal import Simulation
+
+/// The latest outcome with its texts; the search for its causes continues between frames.
+struct ShownOutcome: Sendable {
+  /// The steps of one slice of work, which takes a few milliseconds.
+  private static let stepsPerSlice: Int = 600
+
+  let outcome: Outcome
+  let questionStep: Int
+  private let (step, branchID): (Int, Int)
+  private var search: CauseSearch?
+  private(set) var paragraphs: [String]
+  private(set) var turningPoints: [OutcomeFormatter.TurningPoint]
+  private(set) var evidence: [(heading: String, lines: [String])] = []
+  private(set) var overlap: QuorumOverlap?
+
+  init(_ outcome: Outcome, askedAt questionStep: Int, in history: History) {
+    let words: OutcomeFormatter = OutcomeFormatter(outcome)
+    (self.outcome, self.questionStep, search) = (
+      outcome, questionStep, CauseSearch(for: outcome, in: history)
+    )
+    (step, branchID) = (history.step, history.branches[history.branch].id)
+    (paragraphs, turningPoints) = (words.paragraphs, words.turningPoints)
+  }
+
+  var isSearching: Bool { search != nil }
+
+  var remedy: [Command] { outcome.remedy?.commands ?? [] }
+
+  /// The sequence number that the Why window is about, if nothing is left waiting.
+  var explainedSequence: SequenceNumber? {
+    let last: SequenceNumber = outcome.progress.lastSequence
+    return outcome.waits.isEmpty && last > .zero ? overlap?.sequence ?? last : nil
+  }
+
+  func isCurrent(in history: History) -> Bool {
+    (step, branchID) == (history.step, history.branches[history.branch].id)
+  }
+
+  mutating func continueSearch() {
+    guard let causes = search?.advance(steps: Self.stepsPerSlice) else { return }
+    let words: OutcomeFormatter = OutcomeFormatter(outcome, causes)
+    (paragraphs, turningPoints, evidence) = (words.paragraphs, words.turningPoints, words.evidence)
+    (overlap, search) = (causes.overlap, nil)
+    // The sentences name the disabled rules that the replays have shown to matter.
+    overlap?.disabledRules = []
+  }
+
+  mutating func stopSearch() { search = nil }
+
+  func plainModeLines(_ formatter: EventFormatter) -> [String] {
+    ["Outcome: " + paragraphs.joined(separator: " ")]
+      + [overlap].compactMap { $0.map { OverlapFormatter($0, formatter).paragraph } }
+      + TurningPointsWindow(self).plainModeLines
+  }
+}
+
+extension Model {
+  var isSearchingForCauses: Bool { shownOutcome?.isSearching == true }
+
+  /// Shows the result at once; without a terminal, it also waits for the causes.
+  mutating func show(_ outcome: Outcome, askedAt step: Int) {
+    (shownOutcome, window) = (ShownOutcome(outcome, askedAt: step, in: history), OutcomeWindow())
+    while isSearchingForCauses, !workQueue.runsWorkInSlices {
+      if workQueue.isInterruptRequested() {
+        shownOutcome?.stopSearch()
+        notice = Notice("the search for the reason was stopped")
+      }
+      shownOutcome?.continueSearch()
+    }
+  }
+
+  /// Forgets an outcome that the user has left, and stops a search that no window waits for.
+  mutating func refreshOutcome() {
+    if shownOutcome?.isCurrent(in: history) == false { shownOutcome = nil }
+    if isSearchingForCauses, !(window is OutcomeWindow || window is TurningPointsWindow) {
+      shownOutcome?.stopSearch()
+    }
+  }
+
+  /// Continues the trial runs whose results the screen waits for; returns true if one is ready to draw.
+  package mutating func continueLookingAhead() -> Bool {
+    guard isSearchingForCauses else {
+      refreshDiagnoses()
+      return !isOnlyLookingAhead
+    }
+    shownOutcome?.continueSearch()
+    if !isSearchingForCauses { refreshDerivedState(stateSnapshot) }
+    return !isSearchingForCauses
+  }
+}
