@@ -43,7 +43,9 @@ struct ReplyLog: Sendable {
 
   /// Returns the false replies that came closest to being accepted, if all results are correct.
   func falseReplies(to answers: [RequestTimes.Answer]) -> FalseReplies? {
-    answers.compactMap(falseReplies).max { $0.fate < $1.fate }
+    answers.compactMap(falseReplies).max {
+      ($0.fate, $0.answer.cost.latency) < ($1.fate, $1.answer.cost.latency)
+    }
   }
 
   private func falseReplies(to answer: RequestTimes.Answer) -> FalseReplies? {

@@ -4,6 +4,7 @@ internal import Simulation
 /// A state of the cluster in which a request cannot advance.
 package enum Obstacle: Hashable, Sendable {
   case tooFewRunning([ReplicaID], quorum: Int)
+  case tooManyFaulty(Int, tolerated: Int)
   /// Enough replicas are running, but some have left the view.
   case tooFewInView([ReplicaID], View, quorum: Int)
   /// The primary has asked for a later view, and so proposes nothing more.

@@ -5,6 +5,7 @@ internal import Simulation
 extension OutcomeCauses {
   mutating func addDefences(of outcome: Outcome, _ replies: ReplyLog) {
     let isSettled: Bool = outcome.ending == .settled
+    let lastResultStep: Int = outcome.report.requests.answered.last?.acceptance.step ?? .max
     if isSettled, let lies = replies.falseReplies(to: outcome.report.requests.answered) {
       add(.replies(lies)) { fault in
         lies.senders.contains { id in
@@ -18,7 +19,9 @@ extension OutcomeCauses {
       // The stored reply to a resend has stopped nothing if the first copy was executed.
       if case .otherTimestamp = obstacle, case .misbehaveClient = faults[index].command { continue }
       let checks: [MessageGroup<RunFault.Reception>] = faults[index].receptions.filter {
+        // A wrong vote threatens only a request that is still collecting votes.
         $0.lastStep > outcome.report.startStep
+          && ($0.label != .mismatched || isSettled && $0.firstStep < lastResultStep)
       }
       // A check that lets some forgeries pass is no defence against the fault.
       guard !checks.contains(where: { $0.label == .acceptedForgery }), let check = checks.first

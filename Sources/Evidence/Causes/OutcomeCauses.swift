@@ -142,7 +142,15 @@ package struct OutcomeCauses: Sendable {
         return obstacle
       }
     }
-    guard
+    let guarantee: Guarantee = outcome.world.guarantee
+    let faultyCount: Int = guarantee.faults.count { faulty in
+      decisive.faults.contains { faults[$0].node == .replica(faulty.replica) }
+    }
+    if let tolerated = guarantee.faultsTolerated, faultyCount > tolerated {
+      return .tooManyFaulty(faultyCount, tolerated: tolerated)
+    }
+    // A diagnosis follows one replica, which shows only one of several faults.
+    guard decisive.faults.count(where: { !faults[$0].acts.isEmpty }) <= 1,
       relevantFaults.allSatisfy({ decisive.faults.contains($0) || faults[$0].firstActStep == nil })
     else { return nil }
     var wait: Wait? = outcome.waits.first

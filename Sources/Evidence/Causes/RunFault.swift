@@ -74,8 +74,9 @@ package struct RunFault: Sendable {
     }
   }
 
-  /// The step from which another node could notice it; nil if other faults have hidden all its acts.
+  /// The step from which another node could notice it; nil for a rule, or if other faults hide its acts.
   var firstNoticeableStep: Int? {
+    if case .rule = command { return nil }
     if case .crash = command { return firstActStep }
     return acts.isEmpty
       ? firstActStep : acts.filter(\.hasReachableRecipient).map(\.example.step).min()

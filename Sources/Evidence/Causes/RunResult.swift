@@ -21,11 +21,15 @@ package struct RunResult: Sendable {
   /// The range of one message's latency, in microseconds.
   private let latencySpread: Int
   let obstacle: Obstacle?
+  private let violation: Violation?
+  private let firstViewStart: Instant?
 
   init(_ ending: Ending, _ progress: RunProgress, in world: World) {
     let lastStep: Int = if case .violated = ending { progress.violationStep } else { .max }
     let answers: [RequestTimes.Answer] = progress.requests.answered
-    self.ending = ending
+    (self.ending, violation, firstViewStart) = (
+      ending, progress.violation, progress.viewStarts.first?.event.time
+    )
     hasViewChanged = progress.viewStarts.contains { $0.event.step <= lastStep }
     viewChangeCount = max(
       world.viewChangeCount(from: progress.firstView, to: progress.view), progress.viewStarts.count)
@@ -54,11 +58,25 @@ package struct RunResult: Sendable {
     ending == other.ending && hasViewChanged == other.hasViewChanged
   }
 
+  /// Returns whether the other run also shows the same wrong result, or changes its view at about the same time.
+  func resembles(_ other: RunResult) -> Bool {
+    guard ending == other.ending else { return false }
+    if case .violated = ending {
+      return violation?.acceptedResult == other.violation?.acceptedResult
+    }
+    guard ending == .settled, let own = firstViewStart?.microseconds,
+      let others = other.firstViewStart?.microseconds
+    else { return isSameKind(as: other) }
+    return abs(own - others) <= 2 * tolerance(for: slowest?.latency.microseconds ?? 0)
+  }
+
+  private func tolerance(for microseconds: Int) -> Int { 2 * latencySpread + microseconds / 25 }
+
   /// Returns whether the requests wait longer than other latencies and timer jitter would explain.
   package func isSlower(than other: RunResult) -> Bool {
     guard let own = slowest?.latency.microseconds, let others = other.slowest?.latency.microseconds
     else { return false }
-    let tolerance: Int = 2 * latencySpread + min(own, others) / 25
+    let tolerance: Int = tolerance(for: min(own, others))
     return own - others > tolerance
       || others - own <= tolerance && meanLatency - other.meanLatency > tolerance
   }

@@ -46,7 +46,7 @@ extension CauseFormatter {
     if areQuorumsAtFault, 2 * size - cluster.replicaCount <= cluster.byzantineFaultsTolerated {
       facts.append("two quorums of \(size) need not share a correct replica")
     }
-    let byzantine: [ReplicaID] = world.machines.filter { id in
+    let byzantine: [ReplicaID] = world.guarantee.faults.map(\.replica).filter { id in
       world.isFaulty(id) && faults.contains { $0.node == .replica(id) }
     }
     if byzantine.count > world.guarantee.byzantineFaultsTolerated {
@@ -81,8 +81,15 @@ extension CauseFormatter {
     let isJustEnough: Bool =
       counts[0] > 0 && counts[0] + counts[1] == world.cluster.weakQuorum
       && world.supports(.certificates) && !world.rulesOff.contains(.join)
+    let named: [Command] = (causes.attribution?.decisive.faults ?? []).map {
+      causes.faults[$0].command
+    }
+    let forced: [Principal] = (words.report[.timeout(view, isForced: true)]?.nodes ?? []).filter {
+      !named.contains(.fire($0, .viewChange))
+    }
     return [
-      own.map(words.description),
+      own.map(words.description)
+        ?? (forced.isEmpty ? nil : "\(forced.with("are", "is")) made to time out too"),
       isJustEnough
         ? "f + 1 = \(world.cluster.weakQuorum) timeouts are enough for others to join" : nil,
     ].compactMap(\.self)

@@ -77,7 +77,7 @@ extension CauseFormatter {
       causes.result.ending != .settled
       ? "no difference to this result"
       : "little or no difference"
-        + (hasPast ? " after \(words.formatter.secondsText(words.report.startTime))" : "")
+        + (hasPast ? " to this part of the run" : "")
     for (faults, defence) in defences where causes.result.ending == .settled && sentences.count < 3
     {
       let met: [Int] = faults.filter(rest.contains)

@@ -131,7 +131,7 @@ final class CauseFormatter {
   }
 
   private func alternatives(_ attribution: FaultAttribution) -> [[String]] {
-    attribution.alternatives.prefix(2).map { set in
+    attribution.alternatives.prefix(words.outcome.progress.violation == nil ? 2 : 1).map { set in
       let new: [Int] = set.faults.filter { !attribution.decisive.faults.contains($0) }
       let replaced: [Int] = attribution.decisive.faults.filter { !set.faults.contains($0) }
       let aim: String =
@@ -158,14 +158,15 @@ final class CauseFormatter {
   }
 
   func clauses(_ faults: [Int]) -> [String] {
-    FaultFormatter(formatter: formatter).clauses(faults.map { causes.faults[$0] })
+    FaultFormatter(formatter: formatter, isAboutSafety: words.outcome.progress.violation != nil)
+      .clauses(faults.map { causes.faults[$0] })
   }
 
   func acts(_ faults: [Int]) -> String {
     let clauses: [String] = clauses(faults)
     let shown: [String] =
       clauses.count > 4
-      ? clauses.prefix(3) + ["there are \(clauses.count - 3) more faults"] : clauses
+      ? clauses.prefix(3) + ["further faults contribute"] : clauses
     return shown.count < 2
       ? shown.joined()
       : shown.dropLast().joined(separator: ", ") + ", and " + shown[shown.count - 1]
@@ -173,7 +174,7 @@ final class CauseFormatter {
 
   func commands(_ faults: [Int], joinedBy word: String = "and") -> String {
     faults.count > 3
-      ? "\(faults.count) of the faults"
+      ? "\(faults.count) faults"
       : faults.map { "`\(causes.faults[$0].command.text)`" }.joinedAsList(with: word)
   }
 }

@@ -7,12 +7,15 @@ internal import Simulation
 struct FaultFormatter {
   private enum Clause: Hashable {
     case node(Principal, title: String, singular: String, plural: String?)
-    case traffic(subject: String, from: [Principal], to: [Principal], predicate: String)
+    case traffic(
+      subject: String, from: [Principal], to: [Principal], predicate: String, isOne: Bool = false)
     case rule(Rule)
     case text(String)
   }
 
   let formatter: EventFormatter
+  /// Whether the faults explain a violation, to which an equivocator's withheld proposals add nothing.
+  var isAboutSafety: Bool = false
 
   func clauses(_ faults: [RunFault]) -> [String] {
     var groups: [[Clause]] = []
@@ -50,8 +53,8 @@ struct FaultFormatter {
     switch (first, second) {
     case (.node(_, _, let one, _), .node(_, _, let other, _)): one == other
     case (
-      .traffic(let subject, let from, let to, let predicate),
-      .traffic(let subject2, let from2, let to2, let predicate2)
+      .traffic(let subject, let from, let to, let predicate, _),
+      .traffic(let subject2, let from2, let to2, let predicate2, _)
     ):
       (subject, predicate, from.isEmpty, to.isEmpty) == (
         subject2, predicate2, from2.isEmpty, to2.isEmpty
@@ -64,7 +67,7 @@ struct FaultFormatter {
   private func text(_ group: [Clause]) -> String {
     var (nodes, recipients, rules): ([Principal], [Principal], [String]) = ([], [], [])
     for case .node(let node, _, _, _) in group { nodes.append(node) }
-    for case .traffic(_, let from, let to, _) in group {
+    for case .traffic(_, let from, let to, _, _) in group {
       (nodes, recipients) = (nodes + from, recipients + to)
     }
     for case .rule(let rule) in group { rules.append("`\(rule.name)`") }
@@ -76,9 +79,12 @@ struct FaultFormatter {
     case .node(let node, let title, let singular, let plural):
       if Set(nodes).count == 1 { return "\(title)\(node) \(singular)" }
       return plural.map { "\(nodes.names) \($0)" } ?? "each of \(nodes.names) \(singular)"
-    case .traffic(let subject, _, _, let predicate):
-      return subject + (nodes.isEmpty ? "" : " from \(nodes.names)")
-        + (recipients.isEmpty ? "" : " to \(recipients.names)") + " " + predicate
+    case .traffic(let subject, _, _, let predicate, let isOne):
+      func end(_ word: String, _ nodes: [Principal]) -> String {
+        nodes.isEmpty
+          ? "" : " \(word) \(isOne && Set(nodes).count > 1 ? "each of " : "")\(nodes.names)"
+      }
+      return subject + end("from", nodes) + end("to", recipients) + " " + predicate
     }
   }
 
@@ -143,7 +149,7 @@ struct FaultFormatter {
     }
     return .traffic(
       subject: subject, from: end(messages?.senders, pattern?.from),
-      to: end(messages?.recipients, pattern?.to), predicate: predicate)
+      to: end(messages?.recipients, pattern?.to), predicate: predicate, isOne: isOne)
   }
 
   private func fate(under command: Command, _ act: RunFault.Act?) -> String {
@@ -225,8 +231,13 @@ struct FaultFormatter {
         return (fault[.withheld].map { "withholds \($0.kinds.pluralNames) and " } ?? "")
           + "sends wrong votes to \(act.recipients.names)"
       }
+      let proposal: Message.Kind = formatter.protocol.proposalKind
+      let withholds: Bool = !isAboutSafety && fault[.withheld]?.kinds.contains(proposal) == true
       let isSilent: Bool = !plan.votes && !act.kinds.contains(.commit)
-      return "proposes conflicting requests" + (isSilent ? " and then falls silent" : "")
+      return "proposes conflicting requests"
+        + (isSilent
+          ? " and then falls silent"
+          : withholds ? " and withholds other \(proposal.pluralName)" : "")
     case .misbehaveClient(_, let kind):
       guard kind == .oldTimestamps,
         case .request(let request)? = TracedMessage(act.example)?.message
@@ -237,33 +248,5 @@ struct FaultFormatter {
       return formatter.misbehaviourPhrase(.misconduct(fault))
     default: return "sends wrong \(act.kinds.pluralNames)"
     }
-  }
-}
-
-extension [Message.Kind] {
-  var pluralNames: String {
-    (1...2).contains(count) ? map(\.pluralName).joinedAsList() : "messages"
-  }
-}
-
-extension [Principal] {
-  /// The replicas and then the clients, by name, or by number if there are more than three.
-  var names: String {
-    var (replicas, clients): ([ReplicaID], [ClientID]) = ([], [])
-    for node in uniqued() {
-      switch node {
-      case .replica(let id): replicas.append(id)
-      case .client(let id): clients.append(id)
-      }
-    }
-    return
-      ((replicas.count > 3 ? ["\(replicas.count) replicas"] : replicas.sorted().map(\.description))
-      + (clients.count > 3 ? ["\(clients.count) clients"] : clients.sorted().map(\.description)))
-      .joinedAsList()
-  }
-
-  /// Returns the names with the form of a verb that agrees with them.
-  func with(_ plural: String, _ singular: String? = nil) -> String {
-    "\(names) \(Set(self).count == 1 ? singular ?? plural + "s" : plural)"
   }
 }

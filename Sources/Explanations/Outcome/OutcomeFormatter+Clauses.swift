@@ -37,8 +37,11 @@ extension OutcomeFormatter {
     case .primaryHasLeft(let id, let view):
       "\(id) has left \(formatter.label(view)), and proposes nothing more"
     case .noSideHasQuorum(let quorum): "no side has a quorum of \(quorum)"
+    case .tooManyFaulty(let count, let tolerated):
+      "that makes \(pluralised(count, "faulty replica")), and the cluster tolerates \(tolerated)"
     case .fullLog(let high): "with no new stable checkpoint, the log is full at H = \(high.number)"
-    case .tooFewReplies: "the request is executed, but the client gets too few matching replies"
+    case .tooFewReplies:
+      "the request is executed, but the client gets \(formatter.protocol.hasCertificates ? "too few matching replies" : "no reply")"
     case .otherTimestamp(let n):
       "it is executed at \(n.label), and the replies do not match the timestamp that the client expects"
     case .shortTimeout(let timeout):
@@ -102,7 +105,8 @@ extension OutcomeFormatter {
       "\(need), and the false ones differ from each other"
     case .outvoted:
       "\(need), and the true ones outvote \(lies.senders.map(Principal.replica).names)"
-    case .late: "\(need), and has them before any false one arrives"
+    case .late:
+      "\(client) has the result before a false reply to it arrives, and would need \(count) that match"
     }
   }
 

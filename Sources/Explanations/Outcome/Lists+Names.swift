@@ -1,0 +1,30 @@
+internal import Language
+internal import PBFT
+
+extension [Message.Kind] {
+  var pluralNames: String {
+    (1...2).contains(count) ? map(\.pluralName).joinedAsList() : "messages"
+  }
+}
+
+extension [Principal] {
+  /// The replicas and then the clients, by name, or by number if there are more than three.
+  var names: String {
+    var (replicas, clients): ([ReplicaID], [ClientID]) = ([], [])
+    for node in uniqued() {
+      switch node {
+      case .replica(let id): replicas.append(id)
+      case .client(let id): clients.append(id)
+      }
+    }
+    return
+      ((replicas.count > 3 ? ["\(replicas.count) replicas"] : replicas.sorted().map(\.description))
+      + (clients.count > 3 ? ["\(clients.count) clients"] : clients.sorted().map(\.description)))
+      .joinedAsList()
+  }
+
+  /// Returns the names with the form of a verb that agrees with them.
+  func with(_ plural: String, _ singular: String? = nil) -> String {
+    "\(names) \(Set(self).count == 1 ? singular ?? plural + "s" : plural)"
+  }
+}
