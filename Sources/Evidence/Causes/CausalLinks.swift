@@ -14,7 +14,7 @@ struct CausalLinks: Sendable {
     let recipient: Principal
   }
 
-  /// The copies of each message that were sent and not lost at once.
+  /// The copies of each message that were not lost at once, other than retransmissions.
   private var copies: [Transmission: [(step: Int, arrival: Instant)]] = [:]
   private var steps: [Int: (trigger: TraceEvent, origin: Int?)] = [:]
   private var sendSteps: [Int: Int] = [:]
@@ -29,7 +29,9 @@ struct CausalLinks: Sendable {
       switch event.kind.unwrappingTwin {
       case .send(let id, let message, _, let to, let arrival):
         sendSteps[id] = event.step
-        guard let arrival, message.kind != .status else { break }
+        guard let arrival, message.kind != .status, !event.kind.isResend(after: first.kind) else {
+          break
+        }
         copies[Transmission(message: message, recipient: to), default: []].append(
           (event.step, arrival))
       case .duplicate(let id, _, _, _, _, _),

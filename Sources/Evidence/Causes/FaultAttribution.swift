@@ -11,11 +11,14 @@ package struct FaultAttribution: Sendable {
 
   package struct Influence: Sendable {
     package let fault: Int
-    package let effect: FaultEffect
+    package internal(set) var effect: FaultEffect
     /// The result without this fault and those that have no effect.
     package let resultWithout: RunResult
     /// Whether other seeds show the same effect.
     package var isConfirmed: Bool = true
+
+    /// Whether the replays that test the later faults do without this one.
+    package var isLeftOut: Bool { if case .sameAs = effect { true } else { effect == .nothing } }
   }
 
   /// The faults that give the same ending, violated invariant and presence of a view change.
@@ -33,6 +36,12 @@ package struct FaultAttribution: Sendable {
   var passive: [Int] = []
   /// The faults that are not named, as far as they were tested before the limit.
   package internal(set) var influences: [Influence] = []
+
+  /// Returns the result of the replay that has tested a fault.
+  package func result(without fault: Int) -> RunResult? {
+    named.faults.firstIndex(of: fault).map { resultsWithoutEach[$0] }
+      ?? influences.first { $0.fault == fault }?.resultWithout
+  }
 
   package func effect(of fault: Int) -> FaultEffect? {
     influences.first { $0.fault == fault }?.effect

@@ -22,7 +22,8 @@ struct FaultLog: Sendable {
   /// Notes which of the earlier faults are at the primary when the question begins.
   mutating func beginQuestion(primary: ReplicaID?) {
     for index in faults.indices {
-      faults[index].isAtPrimary = faults[index].node == primary.map(Principal.replica)
+      faults[index].isAtPrimary =
+        faults[index].isInForce && faults[index].node == primary.map(Principal.replica)
     }
   }
 
@@ -99,10 +100,27 @@ struct FaultLog: Sendable {
       given = given ?? faults.count - 1
       given.map { faults[$0].commandEvents.append(event) }
     }
-    linkFaults = world.networkFaults.compactMap { fault in
-      index(of: fault.command).map { ($0, Set(fault.links.map { Link($0.from, $0.to) })) }
-    }
+    updateLinkFaults(in: world, afterRepair: !command.beginsFault)
     return given
+  }
+
+  /// The network replaces a cut by a later one on the same link, but either stops the messages.
+  private mutating func updateLinkFaults(in world: World, afterRepair: Bool) {
+    var current: [Int: Set<Link>] = [:]
+    for fault in world.networkFaults {
+      if let index = index(of: fault.command) {
+        current[index] = Set(fault.links.map { Link($0.from, $0.to) })
+      }
+    }
+    let faulty: Set<Link> = Set(current.values.joined())
+    for (index, links) in linkFaults
+    where !afterRepair || !faults[index].isInForce && faults[index].repair == nil {
+      switch faults[index].command {
+      case .cut, .partition, .holdLink: current[index] = links.intersection(faulty)
+      default: break
+      }
+    }
+    linkFaults = current.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
   }
 
   private mutating func note(_ act: RunFault.Act, _ copy: TracedMessage, by index: Int?) {
@@ -162,54 +180,6 @@ extension RunFault.Act {
       case .altered: .altered
       case .added: .added
       }
-  }
-}
-
-extension Command {
-  /// A restart belongs to its crash, and a link fault of size zero is a repair.
-  fileprivate var beginsFault: Bool {
-    switch self {
-    case .restartEmpty, .delay(_, .seconds(0)), .jitter(_, .seconds(0)), .lose(_, 0),
-      .duplicateLink(_, 0):
-      false
-    default: isFault
-    }
-  }
-
-  fileprivate var deliversByHand: Bool {
-    switch self {
-    case .deliver, .each(.deliver, _): true
-    default: false
-    }
-  }
-
-  /// Returns what the command does to a message in an event of its own step.
-  fileprivate func act(in event: TraceEvent.Kind) -> RunFault.Act? {
-    if deliversByHand {
-      return if case .receive = event.unwrappingTwin { .deliveredByHand } else { nil }
-    }
-    if case .forge = self, case .send = event { return .added }
-    guard reference != nil else { return nil }
-    return switch event {
-    case .drop: .lost
-    case .hold: .held
-    case .duplicate: .repeated
-    case .alter: .altered
-    default: nil
-    }
-  }
-
-  /// Returns what a link fault does to a matching message, if the event shows it.
-  fileprivate func act(onLinkIn event: TraceEvent.Kind) -> RunFault.Act? {
-    switch (self, event) {
-    case (.cut, .drop(_, _, _, _, .cut)), (.partition, .drop(_, _, _, _, .cut)),
-      (.lose, .drop(_, _, _, _, .lossy)):
-      .lost
-    case (.delay, .send(_, _, _, _, .some)), (.jitter, .send(_, _, _, _, .some)): .delayed
-    case (.holdLink, .hold): .held
-    case (.duplicateLink, .duplicate): .repeated
-    default: nil
-    }
   }
 }
 

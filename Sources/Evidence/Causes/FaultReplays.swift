@@ -20,7 +20,7 @@ struct FaultReplays: Sendable {
   }
 
   /// No further replay starts once the finished ones have taken this many steps.
-  static let maxSteps: Int = 1_000_000
+  private let maxSteps: Int
 
   let faults: [RunFault]
   let actual: RunResult
@@ -34,8 +34,11 @@ struct FaultReplays: Sendable {
   private var current: (plan: Plan, replay: ResultReplay)?
   private var stepCount: Int = 0
 
-  init(of outcome: Outcome, _ faults: [RunFault], _ entries: [RecordedRun.Entry], from start: World)
-  {
+  init(
+    of outcome: Outcome, _ faults: [RunFault], _ entries: [RecordedRun.Entry], from start: World,
+    maxSteps: Int
+  ) {
+    self.maxSteps = maxSteps
     (self.faults, self.entries, actual) = (faults, entries, RunResult(outcome))
     let indicesByStep: [Int: Int] = Dictionary(
       uniqueKeysWithValues: entries.indices.filter { entries[$0].command != nil }.map {
@@ -73,7 +76,7 @@ struct FaultReplays: Sendable {
   {
     let plan: Plan = Plan(faults: Set(kept), reseeding: reseeding, passive: passive)
     if let result = results[plan] { return result }
-    guard stepCount < Self.maxSteps else { throw .limitReached }
+    guard stepCount < maxSteps else { throw .limitReached }
     let omitted: [Int] = faults.indices.filter { !plan.faults.contains($0) }
     let rules: [Rule] = omitted.compactMap {
       if case .rule(let rule, _) = faults[$0].command, entryIndices[$0].isEmpty {

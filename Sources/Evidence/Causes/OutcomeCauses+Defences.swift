@@ -3,10 +3,10 @@ internal import Simulation
 
 /// Credits the checks and quorums that the trace shows to have met a fault.
 extension OutcomeCauses {
-  mutating func addDefences(of outcome: Outcome, _ replies: ReplyLog) {
+  mutating func addDefences(of outcome: Outcome, _ reading: TraceReading) {
     let isSettled: Bool = outcome.ending == .settled
     let lastResultStep: Int = outcome.report.requests.answered.last?.acceptance.step ?? .max
-    if isSettled, let lies = replies.falseReplies(to: outcome.report.requests.answered) {
+    if isSettled, let lies = reading.replies.falseReplies(to: outcome.report.requests.answered) {
       add(.replies(lies)) { fault in
         lies.senders.contains { id in
           fault.node == .replica(id)
@@ -16,6 +16,13 @@ extension OutcomeCauses {
       }
     }
     for index in undefended {
+      if case .misbehaveClient(_, .twoOperations) = faults[index].command,
+        case .request(let request)? = faults[index][.altered]?.example.kind.messageWithID?.message,
+        let operations = reading.faultyOperations[RequestName(request)], Set(operations).count == 1
+      {
+        defences.append(([index], .oneOperation(operations[0])))
+        continue
+      }
       // The stored reply to a resend has stopped nothing if the first copy was executed.
       if case .otherTimestamp = obstacle, case .misbehaveClient = faults[index].command { continue }
       let checks: [MessageGroup<RunFault.Reception>] = faults[index].receptions.filter {

@@ -15,6 +15,8 @@ package struct OutcomeCauses: Sendable {
     case otherReplies([ReplicaID])
     /// A backup passed the request on to the primary (§4.1).
     case relay(TracedMessage)
+    /// Of the operations that a client sent with one timestamp, only this one was executed (§4.1).
+    case oneOperation(Operation)
   }
 
   package let faults: [RunFault]
@@ -23,6 +25,8 @@ package struct OutcomeCauses: Sendable {
   package let attribution: FaultAttribution?
   /// The faults that bear on the result, or were given or active since the question began.
   package let relevantFaults: [Int]
+  /// The faults that were over before the question, and have led to the view in which it begins.
+  package let earlierFaults: [Int]
   /// What ended the wait of the slowest request.
   package let rescue: Rescue?
   package internal(set) var defences: [(faults: [Int], defence: Defence)] = []
@@ -49,6 +53,13 @@ package struct OutcomeCauses: Sendable {
     relevantFaults = faults.indices.filter {
       faults[$0].lasts(beyond: outcome.report.startStep) || attribution?.effect(of: $0) != .nothing
     }
+    earlierFaults = relevantFaults.filter { index in
+      let (fault, start): (RunFault, Int) = (faults[index], outcome.report.startStep)
+      return outcome.ending == .settled && !fault.isInForce && fault.firstActStep ?? .max <= start
+        && fault.acts.allSatisfy { $0.lastStep <= start }
+        && attribution?.result(without: index).map { $0.firstView != outcome.progress.firstView }
+          == true
+    }
     let requests: RequestTimes = outcome.report.requests
     rescue = requests.slowest.flatMap {
       outcome.ending == .settled
@@ -73,7 +84,7 @@ package struct OutcomeCauses: Sendable {
     case .stalled, .undecided: obstacle = lastingObstacle(of: outcome, in: history)
     }
     // The protocol's safeguards explain nothing once it has failed.
-    if outcome.progress.violation == nil { addDefences(of: outcome, reading.replies) }
+    if outcome.progress.violation == nil { addDefences(of: outcome, reading) }
     chooseOverlap(of: outcome)
     repairedByRemedy = (outcome.ending == .settled ? [] : outcome.remedy?.commands ?? []).flatMap {
       command -> [Int] in
@@ -104,6 +115,11 @@ package struct OutcomeCauses: Sendable {
         faults[index].node == .replica(outcome.world.settings.primary(of: next))
     }
     return faults
+  }
+
+  /// What the slowest request costs in the same run without faults.
+  package var costWithoutFaults: RequestTimes.Cost? {
+    attribution?.withoutFaults.cost(ofSlowestIn: result)
   }
 
   /// Returns whether leaving a fault out changes the result, or whether that is unknown.

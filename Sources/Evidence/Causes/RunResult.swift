@@ -21,6 +21,11 @@ package struct RunResult: Sendable {
   /// The range of one message's latency, in microseconds.
   private let latencySpread: Int
   let obstacle: Obstacle?
+  /// The view in which the question begins.
+  let firstView: View
+  /// Empty under load, where a request's name does not identify it in another run.
+  private let costs: [RequestName: RequestTimes.Cost]
+  private let slowestName: RequestName?
   private let violation: Violation?
   private let firstViewStart: Instant?
 
@@ -30,6 +35,10 @@ package struct RunResult: Sendable {
     (self.ending, violation, firstViewStart) = (
       ending, progress.violation, progress.viewStarts.first?.event.time
     )
+    (firstView, slowestName) = (progress.firstView, progress.requests.slowest?.name)
+    costs = Dictionary(world.loadInterval == nil ? answers.map { ($0.name, $0.cost) } : []) {
+      first, _ in first
+    }
     hasViewChanged = progress.viewStarts.contains { $0.event.step <= lastStep }
     viewChangeCount = max(
       world.viewChangeCount(from: progress.firstView, to: progress.view), progress.viewStarts.count)
@@ -72,9 +81,15 @@ package struct RunResult: Sendable {
 
   private func tolerance(for microseconds: Int) -> Int { 2 * latencySpread + microseconds / 25 }
 
+  /// Returns what the slowest request of another run costs in this one.
+  package func cost(ofSlowestIn other: RunResult) -> RequestTimes.Cost? {
+    other.slowestName.flatMap { costs[$0] } ?? slowest
+  }
+
   /// Returns whether the requests wait longer than other latencies and timer jitter would explain.
   package func isSlower(than other: RunResult) -> Bool {
-    guard let own = slowest?.latency.microseconds, let others = other.slowest?.latency.microseconds
+    guard let own = slowest?.latency.microseconds,
+      let others = other.cost(ofSlowestIn: self)?.latency.microseconds
     else { return false }
     let tolerance: Int = tolerance(for: min(own, others))
     return own - others > tolerance
@@ -83,6 +98,9 @@ package struct RunResult: Sendable {
 
   /// Returns the main difference between this result and that of the run without a fault.
   func effect(comparedWith other: RunResult) -> FaultEffect {
+    if violation != nil, other.violation == nil, ending == .settled || ending == .stalled {
+      return .earlierViolation
+    }
     guard isSameKind(as: other) else { return .other }
     if case .violated = ending { return .nothing }
     let lagging: [ReplicaID] = laggingReplicas.filter { !other.laggingReplicas.contains($0) }
@@ -108,6 +126,10 @@ package enum FaultEffect: Hashable, Sendable {
   case nothing, delay, speedUp, furtherViewChange
   case blocks([ClientID])
   case leavesBehind([ReplicaID])
+  /// A violation from before the question needs it.
+  case earlierViolation
+  /// It could take the place of the fault with this index.
+  case sameAs(Int)
   case other
   /// The run differs without the fault, but other random numbers alone can make it differ so.
   case unclear

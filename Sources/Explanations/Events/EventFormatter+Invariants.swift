@@ -158,7 +158,7 @@ extension EventFormatter {
     }
   }
 
-  func faultyReplicaClause(_ fault: Guarantee.Fault) -> String {
+  private func faultyReplicaClause(_ fault: Guarantee.Fault) -> String {
     let crashPhrase = fault.isCrashed ? "has crashed" : fault.isRecovering ? "is recovering" : nil
     let behaviourPhrases =
       fault.behaviours.map(misbehaviourPhrase) + (fault.hasTwin ? ["runs as two copies"] : [])

@@ -66,7 +66,9 @@ extension CauseFormatter {
 
   private func excess(_ byzantine: [ReplicaID]) -> String {
     world.settings.protocol.toleratesOnlyCrashes
-      ? "\(world.protocolName) tolerates only crashes"
+      ? (causes.result.ending == .settled
+        ? "\(byzantine.map(Principal.replica).with("count")) as Byzantine, and " : "")
+        + "\(world.protocolName) tolerates only crashes"
       : "\(byzantine.map(Principal.replica).with("count")) as Byzantine, more than f = \(world.guarantee.byzantineFaultsTolerated)"
   }
 
@@ -118,6 +120,11 @@ extension CauseFormatter {
   var rescueComesFirst: Bool { causes.rescue?.event.step ?? 0 < viewStarts.last?.event.step ?? 0 }
 
   var rescue: [String] {
+    if causes.rescue?.kind == .timelyMessages, let relay = causes.rescue?.relay,
+      !causes.earlierFaults.isEmpty
+    {
+      return [words.clause(.relay(relay))]
+    }
     guard let rescue = causes.rescue, !rescue.isNeedless, rescue.kind != .timelyMessages,
       rescue.kind != .viewChange
     else { return [] }
@@ -219,7 +226,7 @@ extension CauseFormatter {
   /// The time without faults if it differs, and the messages if the faults have multiplied them.
   var cost: [String] {
     guard causes.result.ending == .settled, words.outcome.comparison == nil,
-      let normal = causes.attribution?.withoutFaults, let cost = normal.slowest
+      let normal = causes.attribution?.withoutFaults, let cost = causes.costWithoutFaults
     else { return [] }
     if causes.result.isSlower(than: normal) {
       return ["without faults it takes \(words.seconds(cost.latency))"]

@@ -16,9 +16,12 @@ extension CauseFormatter {
 
   /// Returns a sentence for each effect of the faults that the kind of result does not need.
   func influences(where isIncluded: (FaultEffect) -> Bool) -> [[String]] {
-    let all: [FaultAttribution.Influence] = (causes.attribution?.influences ?? []).filter {
-      isIncluded($0.effect) && isDescribedAsInfluence($0.fault)
-    }
+    let tested: [FaultAttribution.Influence] = causes.attribution?.influences ?? []
+    let all: [FaultAttribution.Influence] =
+      (tested.filter { !$0.isLeftOut } + tested.filter(\.isLeftOut)).filter {
+        isIncluded($0.effect) && !causes.earlierFaults.contains($0.fault)
+          && isDescribedAsInfluence($0.fault)
+      }
     return all.map(\.effect).uniqued().flatMap { effect in
       [true, false].compactMap { isConfirmed -> [String]? in
         let group: [FaultAttribution.Influence] = all.filter {
@@ -51,6 +54,9 @@ extension CauseFormatter {
       acts(faults, "leave", "\(replicas.map(Principal.replica).names) behind" + timing)
     case .other:
       "\(acts(faults)); without \(faults.count == 1 ? "that" : commands([influence.fault]))\(timing.isEmpty ? "" : " and" + timing), \(words.summary(of: influence.resultWithout))"
+    case .earlierViolation: acts(faults, "lead", "to the earlier violation" + timing)
+    case .sameAs(let other):
+      "\(commands(faults, joinedBy: "or")) would do the same as \(commands([other]))"
     case .unclear: "\(acts(faults)); whether that matters depends on timing"
     }
   }
@@ -64,7 +70,8 @@ extension CauseFormatter {
   var harmlessFaults: [[String]] {
     let repaired: [Int] = causes.repairedByRemedy
     var rest: [Int] = causes.relevantFaults.filter {
-      !causes.matters($0) && !repaired.contains($0) && causes.faults[$0][.deliveredByHand] == nil
+      !causes.matters($0) && !causes.earlierFaults.contains($0) && !repaired.contains($0)
+        && causes.faults[$0][.deliveredByHand] == nil
     }
     var sentences: [[String]] =
       repaired.isEmpty

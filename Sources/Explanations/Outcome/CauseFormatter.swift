@@ -43,7 +43,7 @@ final class CauseFormatter {
 
   private func sentences(_ attribution: FaultAttribution) -> [[String]] {
     let decisive: [Int] = attribution.decisive.faults.filter {
-      !attribution.neededOnlyForTiming.contains($0)
+      !attribution.neededOnlyForTiming.contains($0) && !causes.earlierFaults.contains($0)
     }
     var main: [[String]] = [[claim(decisive, attribution)] + course + checks(on: decisive)]
     // The rescue follows the faults that have made it necessary.
@@ -61,8 +61,14 @@ final class CauseFormatter {
     }
     let side: [String] =
       others.isEmpty ? [] : ["\(acts(others)), which only decides whether \(viewChanges)"]
+    let earlier: [String] =
+      causes.earlierFaults.isEmpty
+      ? []
+      : [
+        "\(commands(causes.earlierFaults)) had already led to \(formatter.label(words.outcome.progress.firstView))"
+      ]
     return main + [timing(attribution), effectsBeforeStall(attribution)] + alternatives(attribution)
-      + [side]
+      + [side, earlier]
       + influences { $0 != earlyEffect } + harmlessFaults
   }
 
@@ -83,7 +89,7 @@ final class CauseFormatter {
     case .stalled, .undecided:
       let clients: [Principal]? = waiting(in: attribution.decisive.result)
       return
-        "\(clients?.count == result.waitingClients.count ? "this happens" : clients?.with("wait") ?? "a client waits") because \(acts(faults))"
+        "\(clients?.count == result.waitingClients.count && result.ending == .stalled ? "this happens" : clients?.with("wait") ?? "a client waits") because \(acts(faults))"
     }
   }
 

@@ -65,6 +65,7 @@ extension OutcomeFormatter {
         + (count == world.cluster.weakQuorum ? " (f + 1)" : "")
     case .otherVotes(let quorum?): "\(quorum.map(Principal.replica).with("are", "is")) a quorum"
     case .otherVotes: "the other votes are enough"
+    case .oneOperation(let operation): "only one of them is executed (\(operation))"
     case .relay(let copy): "\(copy.from) forwards the request to \(copy.to)"
     case .otherReplies(let ids):
       "the client needs only what \(ids.map(Principal.replica).with("reply", "replies"))"
@@ -135,7 +136,7 @@ extension OutcomeFormatter {
       )
       return wasAskedFor && rescue.event.kind.participant == copy.to
         ? "\(node) asks for what it lacks, and gets the \(name) from \(copy.from)"
-        : "a timer at \(node) expires, and \(copy.from) sends the \(name) to \(copy.to)"
+        : "\(expiry(rescue.event) ?? ""), and \(copy.from) sends the \(name) to \(copy.to)"
     case .heartbeat:
       return
         "\(node) sends its next \(formatter.protocol.hasCertificates ? "null request" : "heartbeat")"
@@ -148,6 +149,11 @@ extension OutcomeFormatter {
         } ?? "")
     case .command(let command): return "`\(command.text)` is given"
     }
+  }
+
+  func expiry(_ event: TraceEvent) -> String? {
+    guard case .timerFired(let node, let name) = event.kind.unwrappingTwin else { return nil }
+    return "the \(name.keyword) timer of \(node) expires"
   }
 
   /// Describes the result of a replay.

@@ -135,10 +135,3 @@ extension World {
     return nil
   }
 }
-
-extension World {
-  /// Whether a replica has sent conflicting proposals, and sends nothing since.
-  package func hasFallenSilent(_ replica: ReplicaID) -> Bool {
-    activeFaults(of: replica).contains { ($0.adversary as? Equivocator)?.hasFallenSilent == true }
-  }
-}

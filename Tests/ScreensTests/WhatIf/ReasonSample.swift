@@ -289,7 +289,7 @@ struct ReasonSample: CustomTestStringConvertible {
     Self(
       "wrong-votes-after-the-results",
       "world K=2 L=2 W=2 seed=488; request alice append x a; request bob append x c; corrupt R2; misbehave R0 wrong-votes; delay *>R0 500ms",
-      [("O", ["R0 sends wrong votes, which makes little"], ["count only votes"])]),
+      [("O", ["R0 sends wrong votes; these faults make little"], ["count only votes"])]),
     Self(
       "faster-of-two-causes",
       "request alice append x a; crash R0; fire R1 view-change; fire R2 view-change",
@@ -298,6 +298,39 @@ struct ReasonSample: CustomTestStringConvertible {
           "O",
           ["R1 and R2 are made to time out, so the view changes", "`crash R0` alone would also"], []
         )
+      ]),
+    Self(
+      "overlapping-cuts",
+      "world protocol=vr n=5 seed=568; request alice append x a; run 1s; request alice append x b; request bob append x c; run 25ms; cut *>R0; run 30ms; cut R0<>*; run 500ms; heal",
+      [("O", ["would do the same as `cut"], ["affected by `cut"])]),
+    Self(
+      "earlier-election",
+      "world protocol=paxos n=3 seed=542; request alice append x a; equivocate R0 votes; run 85ms; duplicate R1<>R2 50%; fire R2 view-change; run 5s; heal; request bob get x",
+      [
+        (
+          "O", ["R0 forwards the request to R2", "had already led to ballot 1.2"],
+          ["The leader R2 is made"]
+        )
+      ]),
+    Self(
+      "counts-of-one-request",
+      "world protocol=paxos n=5 seed=559; request alice append x a; run 1s; request alice append x b; request bob append x c; run 31ms; rule majority off; run 66ms; duplicate *>R2 50%; request bob get x",
+      [("O", ["with no"], ["14 without faults"])]),
+    Self(
+      "times-of-one-request",
+      "world seed=530; request alice append x a; run 1s; request alice append x b; run 50ms; lose *>R1 33%; run 110ms; timeout R3 150ms; crash R0; run 100ms; heal; request bob get x",
+      [("O", ["lengthens the wait"], ["shortens"])]),
+    Self(
+      "two-operations",
+      "world protocol=vr n=5 seed=557; request alice append x a; run 1s; request alice append x b; request bob append x c; misbehave bob two-operations; run 50ms; partition R1 R2 | R0; crash R0",
+      [("O", ["only one of them is executed (put x other)"], [])]),
+    Self(
+      "earlier-questions", "request alice append x a",
+      [
+        (
+          "cO␛0r1cO", ["The primary R1 has crashed, so", "`crash R0` had already led to view 1"], []
+        ),
+        ("bcoll\nO:honest R0; honest R1\nO", ["lead to the earlier violation"], ["no difference"]),
       ]),
   ]
 }

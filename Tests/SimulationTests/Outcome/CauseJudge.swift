@@ -207,6 +207,16 @@ struct CauseJudge {
         trace.contains {
           if case .observed(_, .accepted(_, _, ids)) = $0.kind { true } else { false }
         })
+    case .oneOperation(let operation):
+      check(
+        "one operation",
+        trace.contains {
+          if case .observed(_, .executed(_, _, let request, _, false)) = $0.kind {
+            request.operation == operation
+          } else {
+            false
+          }
+        })
     case .relay(let copy): check("relay", trace.contains(copy.event))
     case .repeatSkipped(let finding): check("skipped repeat", trace.contains(finding.first))
     }

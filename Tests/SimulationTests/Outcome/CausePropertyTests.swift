@@ -61,6 +61,25 @@ import Testing
     }
   }
 
+  @Test(arguments: [(0, false), (150, true)]) func `the limit leaves only what has been tested`(
+    maxSteps: Int, hasCause: Bool
+  ) throws {
+    var history = History(Configuration(scheme: .ideal))
+    let delay = Command.delay(
+      LinkPattern(from: .replica(ReplicaID(2)), to: nil), by: .milliseconds(500))
+    for command in [
+      .request(ClientID(0), .append(key: "x", value: "a")), .crash(ReplicaID(0)), delay,
+    ] { try history.perform(command) }
+    let (outcome, causes) = try history.runToOutcome(inSlicesOf: 100, maxSteps: maxSteps)
+    let reason = OutcomeFormatter(outcome, causes).paragraphs[1]
+    #expect(
+      reason.contains("R0 has crashed") && reason.contains("reached their limit")
+        && !reason.contains("which"), "\(reason)")
+    #expect(
+      reason.contains(", so ") == hasCause
+        && reason.contains("latencies were not tried") == hasCause, "\(reason)")
+  }
+
   @Test(arguments: 1...8) func `the size of the slices changes nothing`(seed: UInt64) throws {
     let texts = try [7, 100_000].map { size in
       var history = try FaultyRun(seed: seed, faultCount: 3).history
@@ -73,13 +92,15 @@ import Testing
 }
 
 extension History {
-  mutating func runToOutcome(inSlicesOf size: Int) throws -> (Outcome, OutcomeCauses) {
+  mutating func runToOutcome(inSlicesOf size: Int, maxSteps: Int = 1_000_000) throws -> (
+    Outcome, OutcomeCauses
+  ) {
     var trial = OutcomeTrial(self)
     while true {
       guard let outcome = trial.advance(events: size) else { continue }
       #expect(outcome.world.step >= step)
       while step < outcome.world.step { try perform(.step) }
-      var search = CauseSearch(for: outcome, in: self)
+      var search = CauseSearch(for: outcome, in: self, maxSteps: maxSteps)
       while true { if let causes = search.advance(steps: size) { return (outcome, causes) } }
     }
   }
