@@ -11,6 +11,8 @@ package struct RunReport: Sendable {
   package private(set) var findings: [RunFinding] = []
   /// The view-change timeouts with which correct replicas have started their timers.
   package private(set) var timeoutsInForce: ClosedRange<Duration>?
+  /// The kinds of message that faults have stopped, or that a faulty sender has had rejected.
+  private var stoppedKinds: Set<Message.Kind> = []
   private var findingIndices: [RunFinding.Kind: Int] = [:]
 
   init(from world: World, following followed: Set<RequestName>?) {
@@ -22,8 +24,8 @@ package struct RunReport: Sendable {
 
   package var requests: RequestTimes { progress.requests }
 
-  /// The number of findings and started views.
-  var findingCount: Int { findings.count + progress.viewStarts.count }
+  /// The number of findings, started views and stopped kinds of message; it grows with anything new.
+  var findingCount: Int { findings.count + progress.viewStarts.count + stoppedKinds.count }
 
   package subscript(kind: RunFinding.Kind) -> RunFinding? {
     findingIndices[kind].map { findings[$0] }
@@ -37,6 +39,12 @@ package struct RunReport: Sendable {
     for event in events {
       switch event.kind {
       case .violation(let violation): note(.violated(violation.invariant), event)
+      case .hold(_, let message, _, _): stoppedKinds.insert(message.kind)
+      case .drop(_, let message, _, _, let loss) where loss != .crashed:
+        stoppedKinds.insert(message.kind)
+      case .receive(_, let message, .replica(let id), _, let result)
+      where result.verdict == .refused && world.isFaulty(id):
+        stoppedKinds.insert(message.kind)
       case .timerFired(_, .retry): note(.requestResent, event)
       case .timerSet(.replica(let id), .viewChange, _) where !world.isFaulty(id):
         let timeout: Duration = world.currentTimeout(of: id)

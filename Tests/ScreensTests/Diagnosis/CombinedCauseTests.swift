@@ -55,7 +55,7 @@ import Testing
     ),
     (
       "world protocol=vr n=5; crash R0; request alice put x 1; request bob put y 1; run until sent REQUEST within 9s; alter REQUEST *>* corrupt; cut R0<>*; run 120ms; restart R0; run 30ms",
-      "y", "alice's REQUEST to R0 was lost.", "because link"
+      "y", "to R0 is lost REQUEST from alice to R0 would be lost on link", "because link"
     ),
     (
       "world protocol=vr n=3; crash R0; request alice put x 1; run until sent START-VIEW-CHANGE within 9s; hold each START-VIEW-CHANGE; cut REPLY *>R0; run 300ms; heal; run 30ms",

@@ -332,5 +332,8 @@ struct ReasonSample: CustomTestStringConvertible {
         ),
         ("bcoll\nO:honest R0; honest R1\nO", ["lead to the earlier violation"], ["no difference"]),
       ]),
+    Self(
+      "loss-after-the-results", "request alice append x a",
+      [("blose fetch\nO", ["FETCH", "leave R3 behind"], [])]),
   ]
 }
