@@ -81,7 +81,7 @@ struct FaultLog: Sendable {
     let inForce: [Command] = world.faultsInForce
     for index in faults.indices
     where faults[index].isInForce
-      && (!inForce.contains(faults[index].command) || faults[index].command == command)
+      && !inForce.contains(faults[index].command)
     {
       faults[index].isInForce = false
       if !command.beginsFault { faults[index].repair = event }
@@ -89,8 +89,11 @@ struct FaultLog: Sendable {
     }
     var given: Int?
     if command.beginsFault {
-      // All deliveries by hand together are one choice of order.
-      given = command.deliversByHand ? faults.firstIndex(where: \.command.deliversByHand) : nil
+      // All deliveries by hand together are one choice of order, and a repeated command renews its fault.
+      given =
+        command.deliversByHand
+        ? faults.firstIndex(where: \.command.deliversByHand)
+        : faults.firstIndex { $0.isInForce && $0.command == command }
       if given == nil {
         var fault: RunFault = RunFault(
           command: command, commandEvents: [], isInForce: inForce.contains(command))

@@ -98,7 +98,10 @@ extension CauseFormatter {
       }
     }
     let (acting, idle): ([Int], [Int]) = (
-      rest.filter(actingFaults.contains), rest.filter { !actingFaults.contains($0) }
+      rest.filter(actingFaults.contains),
+      rest.filter { index in
+        !actingFaults.contains { causes.faults[$0].command == causes.faults[index].command }
+      }
     )
     if !acting.isEmpty {
       sentences.append([

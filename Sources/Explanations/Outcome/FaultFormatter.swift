@@ -117,7 +117,8 @@ struct FaultFormatter {
     if case .partition(let groups) = command { return .text(partition(groups) + period) }
     let pattern: LinkPattern? = command.linkPattern
     let (kinds, isOne): ([Message.Kind], Bool) = (
-      messages?.kinds ?? [pattern?.filter.kind].compactMap(\.self), messages?.count == 1
+      messages?.kinds ?? [pattern?.filter.kind].compactMap(\.self),
+      messages?.count == 1 && (pattern == nil || !period.isEmpty)
     )
     var subject: String = isOne ? "one \(kinds[0].rawValue)" : kinds.pluralNames
     switch command {

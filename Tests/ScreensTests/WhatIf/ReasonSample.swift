@@ -334,6 +334,6 @@ struct ReasonSample: CustomTestStringConvertible {
       ]),
     Self(
       "loss-after-the-results", "request alice append x a",
-      [("blose fetch\nO", ["FETCH", "leave R3 behind"], [])]),
+      [("blose fetch\nO", ["FETCH", "leave R3 behind"], ["No message is affected"])]),
   ]
 }
