@@ -6,15 +6,13 @@ extension WaitAnalyser {
   /// Returns a client's outstanding request, if it has one, with the reason why it waits.
   func waitingRequest(of client: Client) -> WaitingRequest? {
     guard let request = client.outstandingRequest else { return nil }
-    if let reason = whyTimestampDiffers(request, client) {
-      return WaitingRequest(request: request, reason: reason)
-    }
     var analyser: WaitAnalyser = self
     analyser.request = request
     return WaitingRequest(
       request: request,
-      reason: world.supports(.certificates)
-        ? analyser.whyRequestIsPending(request, client) : analyser.whyUnanswered(request))
+      reason: whyTimestampDiffers(request, client)
+        ?? (world.supports(.certificates)
+          ? analyser.whyRequestIsPending(request, client) : analyser.whyUnanswered(request)))
   }
 
   private mutating func whyRequestIsPending(_ request: Request, _ client: Client) -> Reason {
