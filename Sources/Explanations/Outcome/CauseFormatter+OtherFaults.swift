@@ -81,10 +81,9 @@ extension CauseFormatter {
       causes.faults[$0].acts.contains { $0.firstStep <= words.report.startStep }
     }
     let difference: String =
-      causes.result.ending != .settled
+      causes.result.ending != .settled || causes.result.slowest == nil
       ? "no difference to this result"
-      : "little or no difference"
-        + (hasPast ? " to this part of the run" : "")
+      : "little or no difference to \(hasPast ? "this" : "the") wait"
     for (faults, defence) in defences where causes.result.ending == .settled && sentences.count < 3
     {
       let met: [Int] = faults.filter(rest.contains)

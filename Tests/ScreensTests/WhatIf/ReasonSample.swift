@@ -277,7 +277,7 @@ struct ReasonSample: CustomTestStringConvertible {
     Self(
       "fault-with-an-earlier-effect",
       "world protocol=paxos n=5 seed=460; request alice append x a; run 1s; request alice append x b; request bob append x c; run 72ms; drop each REQUEST *>*; partition R1 R2 | R0; run 5s; heal; request bob get x",
-      [("O", ["with no further election"], ["no difference."])]),
+      [("O", ["with no further election"], ["difference to the wait"])]),
     Self(
       "lie-of-a-new-leader",
       "world protocol=paxos n=5 seed=515; request alice append x a; run 1s; request alice append x b; request bob append x c; run 111ms; crash R0; misbehave R1 lie-to-clients; duplicate R0<>R1 50%",
