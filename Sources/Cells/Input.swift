@@ -32,6 +32,8 @@ package enum Key: Hashable, Sendable {
   case home, end, pageUp, pageDown
   /// Alt-B and Alt-F, or an arrow with Alt or Ctrl.
   case wordLeft, wordRight
+  /// An arrow with Shift.
+  case shiftLeft, shiftRight
   /// Alt-Backspace and Alt-D.
   case deleteWordLeft, deleteWordRight
 }

@@ -9,6 +9,7 @@ package import Simulation
 package struct EventFormatter: Hashable, Sendable {
   /// The digests that are named A, B, …, in the order in which they were first proposed.
   package var labelledDigests: DigestList
+  package private(set) var forgedDigests: Set<Digest> = []
   package var cluster: Cluster
   /// The settings that affect the wording, such as the use of MACs.
   ///
@@ -42,7 +43,7 @@ package struct EventFormatter: Hashable, Sendable {
     self.init(
       labelledDigests: world.requestLabels, cluster: world.cluster,
       usesRoundedTimes: usesRoundedTimes)
-    earlierClusters = world.earlierClusters
+    (earlierClusters, forgedDigests) = (world.earlierClusters, world.forgedDigests)
     `protocol` = world.settings.protocol
     settings = world.configuration.settings
   }
@@ -66,7 +67,12 @@ package struct EventFormatter: Hashable, Sendable {
 
   /// Returns a phrase that refers to the digest in a sentence, such as `A` or `a made-up digest`.
   package func phrase(for digest: Digest) -> String {
-    isUnproposedBogusDigest(digest) ? "a made-up digest" : name(of: digest)
+    isUnproposedBogusDigest(digest) ? "a made-up digest" : markedName(of: digest)
+  }
+
+  /// Returns the digest's name, with the words "the forged" if no client sent its request.
+  package func markedName(of digest: Digest) -> String {
+    (forgedDigests.contains(digest) ? "the forged " : "") + name(of: digest)
   }
 
   /// Returns whether `digest` is displayed as "made-up".

@@ -14,7 +14,7 @@ package enum ScreenCommand: Hashable, Sendable {
   /// A command that takes no arguments.
   package enum SimpleCommand: String, Sendable, CaseIterable {
     case play, pause, replay, faster, slower, zoom, redraw, picture
-    case faults, invariants, legend, tour, demos, exercises, quit
+    case faults, invariants, legend, tour, demos, exercises, questions, quit
     case whereAmI = "where"
     /// `wq`: quits if the session is autosaved, and shows an error otherwise.
     case saveAndQuit = "wq"
@@ -32,6 +32,8 @@ package enum ScreenCommand: Hashable, Sendable {
   case setSpeed(String)
   /// `ascii on`: turns a display option on or off.
   case setOption(DisplayOption, isOn: Bool)
+  /// `play-answer 2`: plays the answer to a question of the session, by default the current one.
+  case playAnswer(Int?)
   case withoutArguments(SimpleCommand)
 
   package static let themes: [String] = ["dark", "light", "high-contrast", "mono"]
@@ -44,7 +46,10 @@ package enum ScreenCommand: Hashable, Sendable {
         record(.play, "run until you pause", details: "In plain mode, it is `run 1s`."),
         record(.pause, "stop running"),
       ],
-      .timeTravel: [record(.replay, "run again from step 0")],
+      .timeTravel: [
+        record(.replay, "run again from step 0"),
+        record(.questions, "list this session's questions"), playAnswerRecord,
+      ],
       .display: inspectionRecords + appearanceRecords,
       .teaching: [
         record(.demos, "list the lessons"), record(.exercises, "list the exercises"),
@@ -54,6 +59,15 @@ package enum ScreenCommand: Hashable, Sendable {
     ])
 
   private typealias Record = CommandRecord<Self>
+
+  private static let playAnswerRecord: Record = Record(
+    "play-answer",
+    .optional(
+      Operand("N") {
+        try $0.expectNumber(as: "a question", "a number from the list of `questions`")
+      }),
+    help: "go through the answer to a question in rounds", example: "play-answer",
+    as: Self.playAnswer)
 
   private static let inspectionRecords: [Record] = [
     Record(
@@ -116,6 +130,7 @@ package enum ScreenCommand: Hashable, Sendable {
     case .help(let topic): topic.isEmpty ? "help" : "help \(topic)"
     case .state(let replica): "state \(replica)"
     case .log(let replica): "log \(replica)"
+    case .playAnswer(let number): "play-answer" + (number.map { " \($0)" } ?? "")
     case .theme(let name): "theme \(name)"
     case .setSpeed(let name): "pace \(name)"
     case .setOption(let option, let isOn): "\(option.rawValue) \(isOn ? "on" : "off")"

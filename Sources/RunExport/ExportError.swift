@@ -27,6 +27,14 @@ package struct ExportError: Error, CustomStringConvertible {
       fitting: (steps[0]...steps[steps.count - 1]).subrange(before: steps[limit * 3 / 4]))
   }
 
+  init(unknownRequest name: RequestName, _ known: [RequestName]) {
+    description =
+      "--request \(name): no client has sent it in these steps"
+      + (known.isEmpty
+        ? ""
+        : "; expected one such as " + known.prefix(4).map(\.description).joined(separator: ", "))
+  }
+
   init(noMessagesIn steps: ClosedRange<Int>, _ options: ExportOptions) {
     guard steps.upperBound > 0 else {
       description = "nothing has happened yet at step 0; export a run that has sent a message"

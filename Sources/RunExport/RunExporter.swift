@@ -1,3 +1,4 @@
+internal import Evidence
 package import Language
 internal import PBFT
 package import Screens
@@ -17,7 +18,10 @@ package struct RunExporter: Sendable {
   /// The maximum number of steps in one export, which bounds memory use.
   static let stepLimit: Int = 100_000
 
-  let model: Model
+  var model: Model
+  /// The stops of the answers to the session's questions, which are numbered after the lesson's.
+  var answerStops: [AnswerStopSummary] = []
+  var firstAnswerStopIndex: Int = 0
   let options: ExportOptions
   let title: String
   /// Receives the progress at each step, and returns false to cancel the export.
@@ -44,10 +48,18 @@ package struct RunExporter: Sendable {
       throw ExportError(
         "--axis: only a figure or a web page has this axis; leave it out for \(format.rawValue)")
     }
+    guard options.request == nil || format == .svg && !options.filtersMessages else {
+      throw ExportError(
+        "--request: this selects one figure; use it for svg, without --seq or --view")
+    }
+    return try (format == .html ? answeringQuestions() : self).output(as: format)
+  }
+
+  private func output(as format: ExportFormat) throws(ExportError) -> Output {
     let plan: ExportPlan =
       format.canReplayLesson
-      ? try ExportPlan(followingLessonOf: model, options)
-      : try ExportPlan(alongBranchOf: model, options)
+      ? try ExportPlan(following: stopPositions, in: model.history, options)
+      : try ExportPlan(alongBranchOf: model.history, stops: stopPositions, options)
     var output: Output =
       switch format {
       case .html: try webPage(plan)
@@ -70,7 +82,10 @@ package struct RunExporter: Sendable {
   {
     let clusters: [ClusterRecording] = try collectMessages(plan, keepingContext: false)[0]
     guard clusters.contains(where: { !$0.diagrams.isEmpty }) else {
-      throw ExportError(noMessagesIn: plan.steps, options)
+      throw options.request.map {
+        ExportError(unknownRequest: $0, clusters[0].source.log.requestNames)
+      }
+        ?? ExportError(noMessagesIn: plan.steps, options)
     }
     let (part, history): (ExportPlan.Part, History) = (plan.parts[0], model.history)
     let notes: [Note] = history.notes(along: history.path(of: part.branch)).filter {

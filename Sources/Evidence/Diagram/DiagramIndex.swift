@@ -23,9 +23,10 @@ package struct DiagramIndex: Sendable {
   private var recordIndices: [Subject: [Int]] = [:]
   private let records: ArraySlice<MessageDiagramLog.Record>
   private let step: Int
+  private let log: MessageDiagramLog
 
   package init(_ log: MessageDiagramLog, in world: World) {
-    (records, step) = (log.pastRecords, log.step)
+    (records, step, self.log) = (log.pastRecords, log.step, log)
     // A sequence number's diagram also shows its requests, their replies and its checkpoint. This
     // maps each request or checkpoint to the diagram that contains it.
     var parentDiagramBySubject: [Subject: Subject] = [:]
@@ -167,50 +168,6 @@ package struct DiagramIndex: Sendable {
       records[$0]
     }
     .filter { $0.state(at: step).step >= firstStep }
-    let arrows: [MessageDiagram.Arrow] = shownRecords.map { $0.arrow(in: $0.state(at: step)) }
-    var columns: [Message.Kind] = subject.columns(for: arrows.map(\.message), under: world.settings)
-    var digests: [Digest] = []
-    for message in arrows.map(\.message) {
-      if !columns.contains(message.kind), message.replyKind != .tentative {
-        columns.append(message.kind)
-      }
-      if subject.isBackgroundTraffic { continue }
-      if let digest = message.requestDigest, !digests.contains(digest) { digests.append(digest) }
-    }
-    // The diagram draws every digest after the first as a conflicting request. A digest that all
-    // recipients rejected should not come first, so move it to the end.
-    let rejectedDigests: [Digest] =
-      digests.count < 2
-      ? []
-      : digests.filter { digest in
-        arrows.allSatisfy { $0.message.requestDigest != digest || $0.status.category == .rejected }
-      }
-    digests = digests.filter { !rejectedDigests.contains($0) } + rejectedDigests
-    let clients: [Principal] = world.clients.map { Principal.client($0.id) }.filter { client in
-      arrows.contains { $0.from == client || $0.to == client }
-    }
-    let latency: Duration = max(world.configuration.mostLatency, Duration(microseconds: 1))
-    let start: Instant = arrows.first?.sendTime ?? world.now
-    // The time axis starts out long enough for a fault-free run, so that its scale seldom changes.
-    let faultFreeEndTime: Instant =
-      start + Duration(microseconds: latency.microseconds * columns.count)
-    let end: Instant = arrows.reduce(faultFreeEndTime) {
-      max($0, $1.arrivalTime ?? $1.sendTime + latency)
-    }
-    var diagram: MessageDiagram = MessageDiagram(
-      depictedPart: subject, nodes: clients + world.machines.map(Principal.replica),
-      columns: columns,
-      arrows: arrows, digests: digests, timeRange: start...end, assumedLatency: latency,
-      hasRepliesInCommitColumn: world.settings.executesTentatively && !subject.isBackgroundTraffic
-        && (!columns.suffix(from: columns.firstIndex(of: .commit) ?? 0).contains(.reply)
-          || arrows.contains { $0.message.replyKind == .tentative })
-    )
-    let recordsByColumn: [Int?: [MessageDiagramLog.Record]] = Dictionary(grouping: shownRecords) {
-      diagram.column(of: $0.states[0].message)
-    }
-    for column in columns.indices {
-      diagram.columnParts.merge(ColumnOrder(recordsByColumn[column] ?? [], at: step).parts) { $1 }
-    }
-    return diagram
+    return log.diagram(of: subject, shownRecords, in: world)
   }
 }

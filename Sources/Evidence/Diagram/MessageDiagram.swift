@@ -14,6 +14,8 @@ package struct MessageDiagram: Hashable, Sendable {
     /// requests, replies and CHECKPOINTs.
     case sequence(SequenceNumber, View)
     case viewChange(View)
+    /// Everything that one request passes through, if that includes a wait, a resend or a view change.
+    case wholeRequest(ClientID, Timestamp)
     /// The CHECKPOINT messages for one sequence number.
     ///
     /// This case is used if the sequence number has no `sequence` diagram.
@@ -50,14 +52,14 @@ package struct MessageDiagram: Hashable, Sendable {
     /// Background traffic appears in exported files, but not on screen.
     package var isBackgroundTraffic: Bool {
       switch self {
-      case .request, .sequence, .viewChange, .checkpoint: false
+      case .request, .sequence, .viewChange, .checkpoint, .wholeRequest: false
       case .retransmission, .catchUp, .maintenanceTraffic: true
       }
     }
   }
 
   package enum Axis: Hashable, Sendable {
-    /// The horizontal axis is divided into equal columns, one for each kind of message.
+    /// The horizontal axis is divided into columns, one for each phase or wait.
     case phases
     /// The horizontal axis is simulated time, so a slower message has a longer arrow.
     case time
@@ -74,6 +76,8 @@ package struct MessageDiagram: Hashable, Sendable {
     /// lost it.
     package let arrivalTime: Instant?
     package let status: DeliveryStatus
+    /// Whether the sender's view-change or retry timer has just expired.
+    package let followsTimeout: Bool
 
     /// Whether the message is a vote that does not count because the recipient accepted a different
     /// request.
@@ -93,14 +97,14 @@ package struct MessageDiagram: Hashable, Sendable {
   /// The part of the run that the diagram shows, such as one view change.
   package let depictedPart: Subject
   /// The nodes from top to bottom: the participating clients, then all replicas.
-  package let nodes: [Principal]
-  package let columns: [Message.Kind]
-  package let arrows: [Arrow]
+  package var nodes: [Principal]
+  package internal(set) var columns: [Column]
+  package internal(set) var arrows: [Arrow]
   /// The digests proposed or voted for, in order of appearance.
   ///
   /// More than one digest indicates a conflict. A digest that all recipients rejected comes last.
   /// The list is empty if the diagram shows background traffic, such as retransmissions.
-  package let digests: [Digest]
+  package internal(set) var digests: [Digest]
   /// The range of the time axis, which always has a positive length.
   package let timeRange: ClosedRange<Instant>
   /// The latency used to draw a message that has no arrival time, such as a lost one.
@@ -111,6 +115,11 @@ package struct MessageDiagram: Hashable, Sendable {
   package let hasRepliesInCommitColumn: Bool
   /// The parts of their columns that arrows take, by message ID; see `ColumnOrder`.
   var columnParts: [Int: ClosedRange<Double>] = [:]
+  /// The columns in which each arrow starts and ends, by message ID.
+  var placements: [Int: ClosedRange<Int>] = [:]
+  /// The views in which `digests` conflict; nil for all.
+  var disputedViews: Set<View?>?
+  package internal(set) var outages: [Outage] = []
 
   /// Returns the part of its column, from 0 to 1, that an arrow takes.
   package func partOfColumn(for arrow: Arrow) -> ClosedRange<Double> {
@@ -119,27 +128,24 @@ package struct MessageDiagram: Hashable, Sendable {
 
   /// Whether the diagram shows a read-only request that the client has not resent as a regular
   /// request.
-  package var isReadOnlyRequest: Bool { columns == [.read, .reply] }
+  package var isReadOnlyRequest: Bool { columns.map(\.kind) == [.read, .reply] }
 
-  /// The index of a message's column.
-  package func column(of message: Message) -> Int? {
-    switch depictedPart.isBackgroundTraffic ? nil : message.replyKind {
-    case .read: columns.firstIndex(of: .reply)
-    case .tentative: columns.firstIndex(of: .commit)
-    case .committed: columns.lastIndex(of: .reply)
-    case nil: columns.firstIndex(of: message.kind)
-    }
-  }
+  /// Returns the index of the column in which an arrow starts.
+  package func column(of arrow: Arrow) -> Int? { placements[arrow.id]?.lowerBound }
+
+  /// Returns the index of the column in which an arrow ends, which differs if it crosses a wait.
+  package func endColumn(of arrow: Arrow) -> Int? { placements[arrow.id]?.upperBound }
 
   /// Returns the horizontal positions at which the arrow starts and ends when drawn at its full
   /// length.
   package func span(of arrow: Arrow, on axis: Axis) -> ClosedRange<Double> {
     guard axis == .time else {
       let (start, count): (Double, Double) = (
-        Double(column(of: arrow.message) ?? 0), Double(columns.count)
+        Double(column(of: arrow) ?? 0), Double(columns.count)
       )
       let part: ClosedRange<Double> = partOfColumn(for: arrow)
-      return (start + part.lowerBound) / count...(start + part.upperBound) / count
+      return (start + part.lowerBound)
+        / count...(Double(endColumn(of: arrow) ?? 0) + part.upperBound) / count
     }
     return position(
       of: arrow.sendTime)...position(of: arrow.arrivalTime ?? arrow.sendTime + assumedLatency)
@@ -156,7 +162,8 @@ package struct MessageDiagram: Hashable, Sendable {
   /// Returns the digest that an arrow proposes or votes for, if the diagram shows conflicting
   /// digests; otherwise nil.
   package func digestIfDisputed(of arrow: Arrow) -> Digest? {
-    digests.count > 1 ? digests.first { $0 == arrow.message.digest } : nil
+    digests.count > 1 && disputedViews?.contains(arrow.message.view) != false
+      ? digests.first { $0 == arrow.message.digest } : nil
   }
 
   /// Whether the arrow's message proposes or votes for a digest other than `digests[0]`.
@@ -192,7 +199,8 @@ extension MessageDiagram.Subject {
   func columns(for messages: [Message], under settings: Settings) -> [Message.Kind] {
     switch self {
     case .checkpoint: return [.checkpoint]
-    case .retransmission, .catchUp, .maintenanceTraffic: return messages.map(\.kind).uniqued()
+    case .wholeRequest, .retransmission, .catchUp, .maintenanceTraffic:
+      return messages.map(\.kind).uniqued()
     case .viewChange:
       return settings.usesMACs
         ? [.viewChange, .viewChangeAck, .newView] : settings.protocol.viewChangeKinds

@@ -39,7 +39,20 @@ package struct MessageDiagramLog: Sendable {
     /// If `keepsAllMessages` is set, this is also true for the heartbeats of an idle VR or
     /// Multi-Paxos leader.
     let isResend: Bool
+    /// The event that began the step in which the message was sent.
+    let trigger: Trigger
     var states: [State]
+
+    enum Trigger: Sendable { case timeout, idleTimer, request, other }
+
+    var followsTimeout: Bool { trigger == .timeout }
+    var isHeartbeat: Bool { trigger == .idleTimer }
+    var answersRequest: Bool { trigger == .request }
+
+    /// Returns the state in which the message reached its recipient, running or crashed.
+    func arrival(by step: Int) -> State? {
+      states.first { $0.step <= step && ($0.status.hasArrived || $0.status == .lost(.crashed)) }
+    }
 
     func state(at step: Int) -> State { states.last { $0.step <= step } ?? states[0] }
 
@@ -47,7 +60,7 @@ package struct MessageDiagramLog: Sendable {
       MessageDiagram.Arrow(
         id: id, message: state.message, from: from, to: to, sendTime: sendTime,
         arrivalTime: state.arrivalTime,
-        status: state.status)
+        status: state.status, followsTimeout: followsTimeout)
     }
   }
 
@@ -60,6 +73,8 @@ package struct MessageDiagramLog: Sendable {
   private var coveredSteps: Range<Int> = 1..<1
   private(set) var step: Int = 0
   private var costLedger: CostLedger = CostLedger()
+  private(set) var requests: RequestIndex = RequestIndex()
+  private(set) var crashesAndRestarts: [TraceEvent] = []
   /// Maps each step that violated an invariant to the sequence number involved, if there is one.
   private var violationSequenceNumbers: [Int: SequenceNumber] = [:]
 
@@ -67,6 +82,8 @@ package struct MessageDiagramLog: Sendable {
   ///
   /// If false, the log keeps just the recent messages that a diagram can show.
   private(set) var keepsAllMessages: Bool = false
+
+  private static let maxStepsOfAnswer: Int = 8_192
 
   package init() {}
 
@@ -96,6 +113,18 @@ package struct MessageDiagramLog: Sendable {
   /// The records up to the current step.
   var pastRecords: ArraySlice<Record> { records[..<records.partitionPoint { $0.step > step }] }
 
+  /// Returns the records of these diagrams up to the current step, in order.
+  func records(of subjects: [MessageDiagram.Subject]) -> [Record] {
+    var index: Int = 0
+    return subjects.flatMap { requests.messageIDs[$0] ?? [] }.sorted().compactMap { id in
+      // The copies of a multicast are adjacent, which saves most searches.
+      index =
+        index + 1 < records.count && records[index + 1].id == id
+        ? index + 1 : recordIndex(of: id) ?? 0
+      return records[index].step <= step ? records[index] : nil
+    }
+  }
+
   /// Updates the log to the current step of `history`.
   package mutating func update(from history: History) {
     step = history.step
@@ -106,16 +135,22 @@ package struct MessageDiagramLog: Sendable {
     let stepsPerBlock: Int =
       history.world.supports(.certificates)
       ? max(16 * replicaCount * replicaCount, 512) : 64 * replicaCount
-    let firstStep: Int = max(step / stepsPerBlock - 1, 0) * stepsPerBlock + 1
+    // The answer to a question is kept whole, unless it is very long or has no end.
+    let questionStep: Int? = history.world.loadInterval == nil ? history.latestQuestion?.start : nil
+    let anchor: Int = questionStep.flatMap { step - $0 <= Self.maxStepsOfAnswer ? $0 : nil } ?? step
+    let firstStep: Int = max(anchor / stepsPerBlock - 1, 0) * stepsPerBlock + 1
     if cursor.markAllStepsProcessed(in: history) < coveredSteps.upperBound - 1
       || !coveredSteps.contains(firstStep)
     {
       (records, coveredSteps, costLedger, violationSequenceNumbers) = (
         [], firstStep..<firstStep, CostLedger(), [:]
       )
+      (requests, crashesAndRestarts) = (RequestIndex(), [])
     } else if firstStep > coveredSteps.lowerBound {
       records.removeFirst(records.partitionPoint { $0.step >= firstStep })
       costLedger.discardEntries(before: firstStep)
+      requests.discardSteps(before: firstStep, keeping: records)
+      crashesAndRestarts.removeAll { $0.step < firstStep }
       violationSequenceNumbers = violationSequenceNumbers.filter { $0.key >= firstStep }
     }
     if coveredSteps.upperBound <= step {
@@ -147,30 +182,40 @@ package struct MessageDiagramLog: Sendable {
     let isResend: Bool =
       cause == .idleTimer
       ? keepsAllMessages && replicationProtocol.toleratesOnlyCrashes : cause != nil
+    var trigger: Record.Trigger = .other
     for traceEvent in events {
+      switch traceEvent.kind {
+      case .timerFired(_, .viewChange), .timerFired(_, .retry): trigger = .timeout
+      case .timerFired(_, .idle): trigger = .idleTimer
+      case .receive(_, .request, _, _, _): trigger = .request
+      case .crash, .restart, .fault(.restartEmpty): crashesAndRestarts.append(traceEvent)
+      default: requests.add(traceEvent)
+      }
       if case .violation(let violation) = traceEvent.kind, violation.sequence > .zero,
         violation.invariant == .agreement || violationSequenceNumbers[traceEvent.step] == nil
       {
         violationSequenceNumbers[traceEvent.step] = violation.sequence
       }
       if let delivery = DeliveryEvent(traceEvent) {
-        add(delivery, isResend: isResend, replicationProtocol)
+        add(delivery, isResend: isResend, trigger, replicationProtocol)
       }
     }
   }
 
   private mutating func add(
-    _ event: DeliveryEvent, isResend: Bool, _ replicationProtocol: ReplicationProtocol
+    _ event: DeliveryEvent, isResend: Bool, _ trigger: Record.Trigger,
+    _ replicationProtocol: ReplicationProtocol
   ) {
     let subject: MessageDiagram.Subject? = MessageDiagram.Subject(
       event.message, in: replicationProtocol)
     guard keepsAllMessages || subject != nil && event.idAndSender != nil else { return }
     if case .sent = event.change, let (id, from) = event.idAndSender {
-      return records.append(
+      records.append(
         Record(
           id: id, from: from, to: event.to, step: event.step, sendTime: event.time,
           diagramSubject: subject,
-          isResend: isResend, states: [Record.State(event)]))
+          isResend: isResend, trigger: trigger, states: [Record.State(event)]))
+      return requests.add(records[records.count - 1])
     }
     let index: Int? =
       if let id = event.idAndSender?.id { recordIndex(of: id) } else {

@@ -11,6 +11,13 @@ extension History {
   /// state.
   package var isCurrentStepHousekeeping: Bool { isHousekeeping(step, recentEvents[...]) }
 
+  /// The events of the latest step that affected the protocol; nil if no recent one did.
+  package var lastSignificantEvents: [TraceEvent]? {
+    recentEvents.indices.suffix(Self.maxLookbackSteps).last {
+      !recentEvents[$0].isEmpty && !Self.isHousekeeping(recentEvents[...$0])
+    }.map { recentEvents[$0] }
+  }
+
   /// Searches `steps` backwards and returns the latest step that affected the protocol.
   ///
   /// The search also ends at a step for which `isStop` returns true, and at the start of the range.

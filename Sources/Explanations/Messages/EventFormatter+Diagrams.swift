@@ -10,12 +10,13 @@ extension EventFormatter {
       return "Read-only request \(timestamp.number) of \(client)"
     }
     return title(of: diagram.depictedPart)
-      + (diagram.columns.first == .read ? ", after a failed read" : "")
+      + (diagram.columns.first?.kind == .read ? ", after a failed read" : "")
   }
 
   package func title(of subject: MessageDiagram.Subject) -> String {
     switch subject {
-    case .request(let client, let timestamp): "Request \(timestamp.number) of \(client)"
+    case .request(let client, let timestamp), .wholeRequest(let client, let timestamp):
+      "Request \(timestamp.number) of \(client)"
     case .sequence(let n, let view): "Seq \(n.number) in \(terms.view) \(view.name)"
     case .viewChange(let view): "Change to \(terms.view) \(view.name)"
     case .checkpoint(let n): "Checkpoint \(n.number)"
@@ -29,9 +30,26 @@ extension EventFormatter {
   /// The heading of each column.
   package func headings(of diagram: MessageDiagram) -> [String] {
     diagram.columns.map {
-      $0 == .commit && diagram.hasRepliesInCommitColumn
-        ? "commit & reply" : $0.rawValue.lowercased()
+      $0.kind == .commit && diagram.hasRepliesInCommitColumn
+        ? "commit & reply" : heading(of: $0.content)
     }
+  }
+
+  /// Returns a column's heading, which for a wait is its length.
+  package func heading(of content: MessageDiagram.Column.Content) -> String {
+    switch content {
+    case .messages(let kind): kind.rawValue.lowercased()
+    case .resend: "resend"
+    case .arrivals, .wait, .folded: content.waitingTime?.roughText ?? ""
+    }
+  }
+
+  /// Returns the names of the folded columns, such as `prepare, commit`; empty if there are none.
+  package func foldedHeadings(of diagram: MessageDiagram) -> [String] {
+    diagram.columns.flatMap { column -> [String] in
+      guard case .folded(let parts) = column.content else { return [] }
+      return parts.filter { $0.kind != nil }.map(heading)
+    }.uniqued()
   }
 
   /// Returns alternative labels for an event in a sequence diagram, from longest to shortest, so
@@ -66,6 +84,18 @@ extension EventFormatter {
     case .violation(let violation):
       return ["violated: \(sentence(violation))", "\(violation.invariant.name) violated"]
     default: return [""]
+    }
+  }
+}
+
+extension Duration {
+  /// The length of a wait, such as `0.6 s` or `2 s`.
+  var roughText: String {
+    let tenths: Int = (microseconds + 50_000) / 100_000
+    return switch tenths {
+    case 0: "\(max(microseconds / 1_000, 1)) ms"
+    case 100...: "\((tenths + 5) / 10) s"
+    default: "\(tenths / 10)\(tenths.isMultiple(of: 10) ? "" : ".\(tenths % 10)") s"
     }
   }
 }

@@ -128,7 +128,7 @@ package final class Narrator {
         + messageName
     }
     if let digest = message.requestDigest {
-      return "\(messageName) for \(formatter.name(of: digest))"
+      return "\(messageName) for \(formatter.markedName(of: digest))"
     }
     if message.kind.role(in: formatter.protocol) == .elect, let view = message.view {
       return "\(messageName) for \(formatter.terms.view) \(view.name)"

@@ -21,7 +21,7 @@ package final class OutcomeFormatter {
   /// The result, the reasons and the consequences, as far as there are any.
   package var paragraphs: [String] {
     let reasons: [String] = causes.map { CauseFormatter($0, self).sentences } ?? []
-    return [[result] + sequel, earlierViolation + reasons + comparison, remedy].filter {
+    return [[result] + sequel, earlierViolation + reasons + forgeries + comparison, remedy].filter {
       !$0.isEmpty
     }.map {
       $0.map(world.asSentence).joined(separator: " ")
@@ -93,6 +93,20 @@ package final class OutcomeFormatter {
     outcome.earlierViolation.map {
       ["the earlier \($0.invariant == .agreement ? "fork" : "violation") remains; \(sentence($0))"]
     } ?? []
+  }
+
+  /// Letters follow the order of proposal, so a forgery may have the letter that one expects of a real request.
+  private var forgeries: [String] {
+    guard !world.forgedDigests.isEmpty else { return [] }
+    let forged: [String] = world.requestLabels.filter(world.forgedDigests.contains).map(
+      formatter.name)
+    let real: [String] = world.requestLabels.filter { !world.forgedDigests.contains($0) }.map(
+      formatter.name)
+    func clause(_ names: [String], _ adjective: String) -> String {
+      (names.count > 4 ? "\(names.count) proposals" : names.joinedAsList())
+        + (names.count == 1 ? " is " : " are ") + adjective
+    }
+    return [clause(forged, "forged") + (real.isEmpty ? "" : ", and " + clause(real, "genuine"))]
   }
 
   private var comparison: [String] { outcome.comparison.map { [clause($0)] } ?? [] }

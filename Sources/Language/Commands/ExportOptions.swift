@@ -1,4 +1,5 @@
 package import PBFT
+package import Simulation
 
 /// The options of `export`, which are the same at the prompt and on the command line.
 package struct ExportOptions: Hashable, Sendable {
@@ -8,6 +9,8 @@ package struct ExportOptions: Hashable, Sendable {
   package var lastStep: Int?
   package var sequence: SequenceNumber?
   package var view: View?
+  /// The request whose whole way a figure shows in one diagram.
+  package var request: RequestName?
   package var branch: String?
   /// The screen size for an exported terminal recording, such as `80x24`.
   package var screenSize: String?
@@ -33,12 +36,22 @@ package struct ExportOptions: Hashable, Sendable {
       }
   }
 
+  /// Parses a request's name such as `alice/1`, of one of the cluster's clients.
+  package static func request(named text: String, in configuration: Configuration)
+    throws(LanguageError) -> RequestName
+  {
+    try Parser(text, in: Vocabulary(configuration)).parseLine { parser throws(LanguageError) in
+      try parser.requestName()
+    }
+  }
+
   /// The options in command-line form, such as `--seq 1`.
   package var argumentTexts: [String] {
     let values: [(name: String, value: String?)] = [
       ("format", format?.rawValue), ("from", firstStep.map(String.init)),
       ("to", lastStep.map(String.init)), ("seq", sequence.map { "\($0.number)" }),
-      ("view", view?.name), ("branch", branch), ("size", screenSize), ("axis", axis?.rawValue),
+      ("view", view?.name), ("request", request?.description), ("branch", branch),
+      ("size", screenSize), ("axis", axis?.rawValue),
     ]
     return values.compactMap { name, value in value.map { "--\(name) \($0)" } }
       + (includesBackgroundTraffic ? ["--housekeeping"] : [])
@@ -47,6 +60,7 @@ package struct ExportOptions: Hashable, Sendable {
   fileprivate static let completions: [Completion] = [
     Completion("--seq", "only the messages about this sequence number"),
     Completion("--view", "only the messages of this view"),
+    Completion("--request", "a figure of this request's whole way"),
     Completion("--from", "start at this step"), Completion("--to", "end at this step"),
     Completion("--branch", "export this branch"),
     Completion("--format", "choose the format, whatever the extension"),
@@ -76,6 +90,8 @@ extension Parser {
         offer("1", "a view")
         options.view = try expectWord(
           as: "a view", "a view, such as 1", convert: ExportOptions.view)
+      } else if consume(option: "request") {
+        options.request = try requestName()
       } else if consume(option: "branch") {
         offerStart { try $0.branchName() }
         options.branch = try expectWord("the name of a branch, such as main").text

@@ -160,7 +160,7 @@ package struct Parser {
   /// Consumes a natural number within `range`, or throws for any other word.
   ///
   /// `noun` completes the error message: "a step" gives `"x" is not a step`.
-  mutating func expectNumber(
+  package mutating func expectNumber(
     as noun: String, _ expected: String, in range: ClosedRange<Int> = 0...maxNumber
   ) throws(LanguageError) -> Int {
     offer([String(max(1, range.lowerBound))], expected)

@@ -62,7 +62,8 @@ extension TimeCommand {
 extension NavigationTarget {
   package static let table: CommandTable<NavigationTarget> = CommandTable([
     CommandRecord("phase", help: "a sequence number first reaches a phase") { .phase },
-    CommandRecord("event", help: "any of these kinds except a phase or a note") { .event },
+    CommandRecord("round", help: "a round ends, such as the backups' timeouts") { .round },
+    CommandRecord("event", help: "any of these kinds except a phase, a round or a note") { .event },
     CommandRecord("view", help: "the first replica enters a view") { .view },
     CommandRecord("refusal", help: "a rule rejects a message") { .refusal },
     CommandRecord("violation", help: "an invariant is violated") { .violation },

@@ -195,7 +195,7 @@ enum PlaceholderPatterns {
       "RULE": patterns(Rule.allCases.map(\.name)),
       "TIMER": patterns(TimerName.allCases.map(\.keyword)),
       "SETTINGNAME": patterns(Setting.allCases.map(\.keyword)),
-      "EVENT": patterns(NavigationTarget.withoutArguments.map(\.keyword)) + [
+      "EVENT": patterns((NavigationTarget.withoutArguments + [.round]).map(\.keyword)) + [
         CommandPattern("view-change|new-view", "view")
       ],
     ]

@@ -8,6 +8,7 @@ function show(index) {
   const frame = frames[position];
   stopMessages();
   showLesson();
+  showQuestion();
   showPanel();
   views.forEach(showCluster);
   showMessage();
@@ -61,6 +62,8 @@ function followAddress() {
   const step = Number(/^#step-(\d+)/.exec(location.hash)?.[1] ?? 0);
   const later = frames.findIndex((frame) => frame.step >= step);
   pause();
+  if (!location.hash && !lessonStopCount && questionPositions.length)
+    return show(questionPositions[0]);
   show(exact >= 0 ? exact : later >= 0 ? later : frames.length - 1);
 }
 

@@ -29,7 +29,7 @@ function showLesson() {
   if (box.dataset.key === key) return;
   box.dataset.key = key;
   box.scrollTop = 0;
-  const place = element("span", "quiet", `Stop ${number + 1} of ${data.stops.length}. `);
+  const place = element("span", "quiet", placeOfStop(number));
   if (!stop) {
     box.replaceChildren(element("p", "", "Choose Next stop to begin, or Play to watch each step."));
   } else if (stop.revealsAnswer && stop.question.answer) {

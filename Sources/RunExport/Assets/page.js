@@ -10,6 +10,7 @@
 //   state    [diagram, heading line, cards, client lines, violation text, highlighted messages, gridRows, legend line]
 //   gridRow  [gridPiece, ...]: one row of the log grid; a piece has a line for each of a few cells
 //   network  [[[is client, lines], ...], [[node, node], ...], [[from, to, line, sent, due], ...], caption lines, is alone]
+//   stop     a lesson's {text, question, revealsAnswer, task}, or an answer's {text, whatIf, index, count}
 //   tables   {stop: [title lines, note lines, [[heading rows, rows], ...]]}; a cell is [line, columns]
 // An element of a diagram with data-steps="FIRST END" is shown from the step FIRST until before END.
 "use strict";

@@ -124,6 +124,14 @@ extension DiagramPanel {
     let health: DiagramSource.Health? = clusterRecording.source.health(of: node, at: step)
     if health?.hasTwin == true { return "two copies" }
     var roleWords: [String] = health?.isFaulty == true ? ["faulty"] : []
+    if case .wholeRequest = diagram.depictedPart, roleWords.isEmpty {
+      let view: View? = diagram.arrows.first {
+        $0.from == node && $0.message.kind.role(in: clusterRecording.formatter.protocol) == .propose
+      }?.message.view
+      return view.map {
+        "\(clusterRecording.formatter.terms.primary) in \(clusterRecording.formatter.shortLabel($0))"
+      } ?? ""
+    }
     guard case .replica(let id) = node, step >= recordedDiagram.proposalStep,
       diagram.depictedPart.view != nil
     else { return roleWords.joined() }

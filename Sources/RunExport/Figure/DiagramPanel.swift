@@ -61,20 +61,25 @@ struct DiagramPanel {
     }
     let timeRangeText: String =
       "\(times.min()?.roundedSecondsText ?? "") to \(times.max()?.roundedSecondsText ?? "") s"
-    let requestLabels: [String] = diagram.digests.map(clusterRecording.formatter.name)
+    let requestLabels: [String] = diagram.digests.map(clusterRecording.formatter.markedName)
     let requestsText: String =
       requestLabels.count > 1
       ? "\(requestLabels.joined(separator: " conflicts with ")), "
       : requestLabels.map { "request \($0), " }.joined()
+    let folded: [String] = clusterRecording.formatter.foldedHeadings(of: diagram)
+    let foldedText: String =
+      folded.isEmpty ? "" : "; … stands for " + folded.joined(separator: ", ")
     return [
       writer.text(title, at: Point(x: 0, y: 15), size: 15, isBold: true),
-      writer.text(requestsText + timeRangeText, at: Point(x: 0, y: 31), .muted, size: 11),
+      writer.text(
+        requestsText + timeRangeText + foldedText, at: Point(x: 0, y: 31), .muted, size: 11),
     ]
   }
 
   private var columnMarkup: [String] {
     let borderXs: [Double] =
-      layout.columns.flatMap { [$0.x, $0.x + layout.columnWidth] }.uniqued() + layout.ticks.map(\.x)
+      layout.columns.flatMap { [$0.x, $0.x + layout.widths[$0.index]] }.uniqued()
+      + layout.ticks.map(\.x)
     let borders: [String] = borderXs.map {
       "M\(Point(x: $0, y: firstLifelineY - 18).text)V\((height - 10).svgText)"
     }
@@ -82,16 +87,19 @@ struct DiagramPanel {
       "<path d=\"\(borders.joined())\" stroke-width=\"0.5\" stroke-dasharray=\"2 3\"/>"
     let baseline: Double = firstLifelineY - 24
     let phaseHeadings: [String] = layout.columns.map { x, index in
-      let heading: String = writer.text(
-        headings[index], at: Point(x: x + layout.columnWidth / 2, y: baseline),
-        diagram.digests.count > 1 ? .plain : FigureColour(Role(diagram.columns[index])),
-        isBold: true, isCentred: true)
+      let column: MessageDiagram.Column = diagram.columns[index]
+      let heading: String =
+        writer.text(
+          headings[index], at: Point(x: x + layout.widths[index] / 2, y: baseline),
+          column.kind.map { diagram.digests.count > 1 ? .plain : FigureColour(Role($0)) } ?? .muted,
+          isBold: true, isCentred: true) + gapMarkup(column, x: x, width: layout.widths[index])
       // On a web page, an unusual column would tell what happens next, so it is named once it is used.
       let isUnusual: Bool =
         diagram.depictedPart.isBackgroundTraffic
         || layout.columns.contains { $0.index == index && $0.x < x }
-      guard writer.isForWebPage, isUnusual,
-        let step = layout.flights.first(where: { $0.column == index && $0.endX > x })?.sendStep
+      guard writer.isForWebPage, isUnusual || column.firstStep != nil,
+        let step = column.firstStep
+          ?? layout.flights.first(where: { $0.column == index && $0.endX > x })?.sendStep
       else { return heading }
       return "<g\(SVGWriter.visibilityAttribute(from: step))>\(heading)</g>"
     }
@@ -100,6 +108,20 @@ struct DiagramPanel {
         "\(time.roundedSecondsText) s", at: Point(x: x, y: baseline), .muted, isCentred: true)
     }
     return [writer.group(.muted, path)] + phaseHeadings + times
+  }
+
+  /// Shades a wait, and puts an ellipsis above each line where columns are folded.
+  private func gapMarkup(_ column: MessageDiagram.Column, x: Double, width: Double) -> String {
+    guard column.kind == nil, column.content != .arrivals else { return "" }
+    let corner: Point = Point(x: x, y: firstLifelineY - 18)
+    let band: String = writer.group(
+      .muted,
+      "<path d=\"M\(corner.text)h\(width.svgText)V\((height - 10).svgText)H\(x.svgText)z\" stroke=\"none\" opacity=\"0.15\"/>"
+    )
+    guard case .folded = column.content else { return band }
+    return band
+      + lanes.map { writer.text("…", at: Point(x: x + width / 2, y: y($0) - 5), isCentred: true) }
+      .joined()
   }
 
   private var arrowMarkup: [String] {

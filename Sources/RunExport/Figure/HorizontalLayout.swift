@@ -17,7 +17,7 @@ struct HorizontalLayout {
   /// A message, with the steps at which it touches its sender's and its recipient's line.
   struct Flight {
     let arrow: MessageDiagram.Arrow
-    let column: Int
+    let column, endColumn: Int
     /// The part of the column that the arrow takes, from 0 to 1.
     let part: ClosedRange<Double>
     let sendStep: Int
@@ -36,6 +36,7 @@ struct HorizontalLayout {
 
   static let lifelineStartX: Double = 84
   private static let plotStartX: Double = lifelineStartX + 14
+  private static let gapWidth: Double = 40
   private static let markSpacing: Double = 20
 
   /// The diagram's messages, in the order of its arrows.
@@ -45,7 +46,9 @@ struct HorizontalLayout {
   private(set) var columns: [(x: Double, index: Int)] = []
   /// The labelled instants of a time axis.
   private(set) var ticks: [(x: Double, time: Instant)] = []
-  let columnWidth: Double
+  private let columnWidth: Double
+  /// The width of each of the diagram's columns; a wait is narrower than a phase.
+  let widths: [Double]
   private var plotEndX: Double = plotStartX
 
   var lifelineEndX: Double { marks.reduce(plotEndX + 14) { max($0, $1.x) } }
@@ -54,6 +57,7 @@ struct HorizontalLayout {
     _ recorded: RecordedDiagram, of source: DiagramSource, columnWidth: Double, hasTimeAxis: Bool
   ) {
     self.columnWidth = columnWidth
+    widths = recorded.diagram.columns.map { $0.kind == nil ? Self.gapWidth : columnWidth }
     flights = Self.flights(of: recorded)
     for node in recorded.diagram.nodes {
       let history: [DiagramSource.Health] = source.healthHistory(of: node)
@@ -67,8 +71,8 @@ struct HorizontalLayout {
     marks.sort { $0.health.step < $1.health.step }
     if hasTimeAxis {
       placeByTime(recorded.diagram)
-    } else if !placeInSingleColumns(count: recorded.diagram.columns.count) {
-      placeInRepeatedColumns()
+    } else if !placeInSingleColumns() {
+      placeInRepeatedColumns(recorded.diagram)
     }
   }
 
@@ -77,11 +81,12 @@ struct HorizontalLayout {
     return recorded.arrowHistories.map { states in
       let arrow: MessageDiagram.Arrow = states[states.count - 1].arrow
       let (column, link): (Int, Link) = (
-        recorded.diagram.column(of: arrow.message) ?? 0, Link(arrow.from, arrow.to)
+        recorded.diagram.column(of: arrow) ?? 0, Link(arrow.from, arrow.to)
       )
       defer { countsByColumn[column, default: [:]][link, default: 0] += 1 }
       return Flight(
-        arrow: arrow, column: column, part: recorded.diagram.partOfColumn(for: arrow),
+        arrow: arrow, column: column, endColumn: recorded.diagram.endColumn(of: arrow) ?? column,
+        part: recorded.diagram.partOfColumn(for: arrow),
         sendStep: states[0].step,
         arrivalStep: states.first {
           $0.arrow.status.hasArrived || $0.arrow.status == .lost(.crashed)
@@ -94,12 +99,15 @@ struct HorizontalLayout {
   private func markCount(upTo step: Int) -> Int { marks.count { $0.health.step <= step } }
 
   /// Gives each phase one column, as the paper does; returns false if some mark has no true place.
-  private mutating func placeInSingleColumns(count: Int) -> Bool {
-    columns = (0..<count).map { (Self.plotStartX + columnWidth * Double($0), $0) }
-    plotEndX = Self.plotStartX + columnWidth * Double(count)
+  private mutating func placeInSingleColumns() -> Bool {
+    for (index, width) in widths.enumerated() {
+      columns.append((plotEndX, index))
+      plotEndX += width
+    }
     for (index, flight) in flights.enumerated() {
       flights[index].startX = columns[flight.column].x + flight.start(inColumnOfWidth: columnWidth)
-      flights[index].endX = columns[flight.column].x + columnWidth * flight.part.upperBound
+      flights[index].endX =
+        columns[flight.endColumn].x + widths[flight.endColumn] * flight.part.upperBound
     }
     return marks.indices.allSatisfy { placeMark(at: $0) }
   }
@@ -141,7 +149,7 @@ struct HorizontalLayout {
   }
 
   /// Starts a new run of columns after each crash or restart, with the phases that have messages.
-  private mutating func placeInRepeatedColumns() {
+  private mutating func placeInRepeatedColumns(_ diagram: MessageDiagram) {
     let runs: [(start: Int, end: Int)] = flights.map { flight in
       let start: Int = markCount(upTo: flight.sendStep)
       let lastMarkOfRecipient: Int? = marks.lastIndex {
@@ -151,18 +159,23 @@ struct HorizontalLayout {
     }
     (columns, plotEndX) = ([], Self.plotStartX)
     for run in 0...marks.count {
-      let indices: [Int] = flights.indices.filter { runs[$0].start == run || runs[$0].end == run }
-      for column in Set(indices.map { flights[$0].column }).sorted() {
-        columns.append((plotEndX, column))
-        for index in indices where flights[index].column == column {
-          if runs[index].start == run {
-            flights[index].startX = plotEndX + flights[index].start(inColumnOfWidth: columnWidth)
-          }
-          if runs[index].end == run {
-            flights[index].endX = plotEndX + columnWidth * flights[index].part.upperBound
-          }
+      for (column, details) in diagram.columns.enumerated() {
+        let starts: [Int] = flights.indices.filter {
+          runs[$0].start == run && flights[$0].column == column
         }
-        plotEndX += columnWidth
+        let ends: [Int] = flights.indices.filter {
+          runs[$0].end == run && flights[$0].endColumn == column
+        }
+        let isGap: Bool = details.kind == nil && details.firstStep.map(markCount) == run
+        guard isGap || !starts.isEmpty || !ends.isEmpty else { continue }
+        columns.append((plotEndX, column))
+        for index in starts {
+          flights[index].startX = plotEndX + flights[index].start(inColumnOfWidth: columnWidth)
+        }
+        for index in ends {
+          flights[index].endX = plotEndX + widths[column] * flights[index].part.upperBound
+        }
+        plotEndX += widths[column]
       }
       guard run < marks.count else { break }
       marks[run].x = plotEndX + Self.markSpacing

@@ -20,7 +20,11 @@ struct ClusterRecording {
   let formatter: EventFormatter
   let options: ExportOptions
   /// The selected diagrams, in the order in which they begin.
-  let diagrams: [RecordedDiagram]
+  private(set) var diagrams: [RecordedDiagram]
+  /// The diagrams of the eventful requests, which a web page shows in the answer to a question.
+  private(set) var wholeDiagrams: [RecordedDiagram] = []
+  /// The most columns that the diagram of a whole request has, with a wait counted as a third of one.
+  private static let maxColumnCount: Int = 16
   /// The indices of the diagrams that overlap each block of `stepsPerBlock` steps.
   private var diagramIndicesByBlock: [Int: [Int]] = [:]
   private var diagramIndicesBySequence: [SequenceNumber: [Int]] = [:]
@@ -49,8 +53,39 @@ struct ClusterRecording {
       }
     }
     return zip(sources, zip(model.comparedHistories, model.formattersPerProtocol)).map {
-      ClusterRecording($0, steps: part.steps, $1.0.world, $1.1, exporter.options, keepingContext)
+      var recording: ClusterRecording = ClusterRecording(
+        $0, steps: part.steps, $1.0.world, $1.1, exporter.options, keepingContext)
+      if let request = exporter.options.request {
+        recording.diagrams = [recording.wholeDiagram(of: request)].compactMap(\.self)
+      } else if part.lessonStops.contains(where: { exporter.answerStop($0.index) != nil }) {
+        recording.wholeDiagrams = recording.source.log.requestNames.compactMap(
+          recording.wholeDiagram
+        ).filter {
+          if case .wholeRequest = $0.diagram.depictedPart { true } else { false }
+        }
+      }
+      return recording
     }
+  }
+
+  private func wholeDiagram(of request: RequestName) -> RecordedDiagram? {
+    source.log.wholeDiagram(of: request, in: world).map { whole in
+      RecordedDiagram(
+        whole.folded(toFit: 3 * Self.maxColumnCount) { $0.kind == nil ? 1 : 3 }, in: source.log,
+        view: whole.depictedPart.view ?? source.initialView, emptyAt: steps.lowerBound)
+    }
+  }
+
+  /// Returns the index, counted after `diagrams`, of the followed request's diagram if that is eventful.
+  func wholeDiagramIndex(at step: Int, for summary: ClusterSummary) -> Int? {
+    guard !diagrams.isEmpty,
+      let name = source.log.followedRequest(
+        at: step, summary.diagramFocus, under: world.configuration)
+    else { return nil }
+    return wholeDiagrams.firstIndex {
+      $0.diagram.depictedPart == .wholeRequest(name.client, name.timestamp)
+    }
+    .map { diagrams.count + $0 }
   }
 
   private init(
@@ -127,6 +162,7 @@ struct ClusterRecording {
       guard let requests = batches[digest]?.requests, !requests.isEmpty else { return nil }
       return "\(formatter.name(of: digest)) = "
         + requests.map { "\($0.client): \($0.operation.text)" }.joined(separator: "; ")
+        + (world.forgedDigests.contains(digest) ? " (forged)" : "")
     }
   }
 

@@ -1,5 +1,4 @@
 internal import Language
-internal import Screens
 internal import Simulation
 
 /// The steps that an export covers, in the order in which they are shown.
@@ -7,6 +6,8 @@ internal import Simulation
 /// A lesson may rewind the simulation and continue on another branch of its history. Each rewind
 /// begins a new part of the plan.
 struct ExportPlan {
+  typealias StopPosition = (index: Int, moment: Moment)
+
   /// A range of consecutive steps on one branch of the history.
   struct Part {
     var branch: Int
@@ -35,15 +36,16 @@ struct ExportPlan {
   }
 
   /// Plans the export of a single branch: the current one, unless the options name another.
-  init(alongBranchOf model: Model, _ options: ExportOptions) throws(ExportError) {
-    let history: History = model.history
+  init(alongBranchOf history: History, stops: [StopPosition], _ options: ExportOptions)
+    throws(ExportError)
+  {
     guard let branch = options.branch.map(history.index(named:)) ?? history.branch else {
       let names: [String] = history.branches.map(\.name)
       throw ExportError(
         "--branch: there is no branch \(quoted(options.branch ?? "")); expected "
           + (names.prefix(8) + (names.count > 8 ? ["…"] : [])).joined(separator: ", "))
     }
-    let lessonStops: [LessonStop] = model.lessonStopPositions.filter {
+    let lessonStops: [LessonStop] = stops.filter {
       history.branch(branch, passesThrough: $0.moment)
     }
     .map { LessonStop(index: $0.index, step: $0.moment.step) }
@@ -55,22 +57,22 @@ struct ExportPlan {
     try restrictToRequestedSteps(options, in: history)
   }
 
-  /// Plans an export that shows a lesson as far as the user has played it, and then the rest of the
-  /// current branch.
+  /// Plans an export that passes through the stops in order, and then shows the rest of the current branch.
   ///
   /// If the options name a branch, only that branch is exported.
-  init(followingLessonOf model: Model, _ options: ExportOptions) throws(ExportError) {
+  init(following stops: [StopPosition], in history: History, _ options: ExportOptions)
+    throws(ExportError)
+  {
     guard options.branch == nil else {
-      parts = try ExportPlan(alongBranchOf: model, options).parts
+      parts = try ExportPlan(alongBranchOf: history, stops: stops, options).parts
       return
     }
-    let history: History = model.history
     parts = []
-    for (index, moment) in model.lessonStopPositions {
+    for (index, moment) in stops {
       extend(to: moment, in: history)
       parts[parts.count - 1].lessonStops.append(LessonStop(index: index, step: moment.step))
     }
-    let end: Moment = Moment(branch: history.branch, step: history.end)
+    let end: Moment = history.lastEvent(of: history.branch)
     if !covers(end, in: history) { extend(to: end, in: history) }
     try restrictToRequestedSteps(options, in: history)
   }
@@ -101,7 +103,7 @@ struct ExportPlan {
     throws(ExportError)
   {
     omittedBranches = history.branches.indices
-      .filter { !covers(Moment(branch: $0, step: history.branches[$0].end), in: history) }
+      .filter { !covers(history.lastEvent(of: $0), in: history) }
       .map { history.branches[$0].name }
     let end: Int = steps.upperBound
     let (first, last): (Int, Int) = (options.firstStep ?? 0, options.lastStep ?? end)
@@ -126,21 +128,18 @@ struct ExportPlan {
 }
 
 extension History {
-  fileprivate func branch(_ branch: Int, passesThrough moment: Moment) -> Bool {
+  /// Returns the end of a branch, or its fork if it has only the wait with which a take-back opens it.
+  fileprivate func lastEvent(of index: Int) -> Moment {
+    let (fork, end): (Int, Int) = (branches[index].forkStep, branches[index].end)
+    guard index > 0, end == fork + 1,
+      case .wait? = recordedActions(of: index, after: fork, upTo: end).first
+    else { return Moment(branch: index, step: end) }
+    return Moment(branch: index, step: fork)
+  }
+
+  func branch(_ branch: Int, passesThrough moment: Moment) -> Bool {
     moment.step <= branches[branch].end
       && indexOfBranch(storing: Moment(branch: branch, step: moment.step))
         == indexOfBranch(storing: moment)
-  }
-}
-
-extension Model {
-  /// The lesson stops (points where the lesson waits) reached so far, each with its index and its
-  /// position in the history.
-  ///
-  /// Stops on deleted history branches are omitted.
-  fileprivate var lessonStopPositions: [(index: Int, moment: Moment)] {
-    (lesson?.lessonStopPositions ?? []).enumerated().compactMap { index, moment in
-      moment.map { (index, $0) }
-    }
   }
 }

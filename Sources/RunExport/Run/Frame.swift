@@ -13,6 +13,10 @@ struct Frame {
   /// If the lesson stops several times at one step, each stop has its own frame.
   let lessonStopIndex: Int?
   let note: String?
+  /// Whether this is the last step of its range.
+  let isLast: Bool
+  /// Whether the frame is, or leads to, a stop in the answer to a question.
+  let isInAnswer: Bool
 }
 
 extension RunExporter {
@@ -73,13 +77,17 @@ extension RunExporter {
         }
         for lessonStopIndex in lessonStopIndices {
           // The steps that lead to a lesson stop show the same parts as that stop.
-          if let stop = lessonStopIndex ?? (upcomingStops.first ?? part.lessonStops.last)?.index {
+          let stop: Int? = lessonStopIndex ?? (upcomingStops.first ?? part.lessonStops.last)?.index
+          let answerStop: AnswerStopSummary? = stop.flatMap(answerStop)
+          if let answerStop {
+            model.useDisplaySettings(of: answerStop)
+          } else if let stop {
             model.useDisplaySettings(ofStop: stop, isAtStop: lessonStopIndex != nil)
           }
           body(
             Frame(
               stepRangeIndex: partIndex, moment: moment, lessonStopIndex: lessonStopIndex,
-              note: note), model)
+              note: note, isLast: step == last, isInAnswer: answerStop != nil), model)
         }
       }
     }

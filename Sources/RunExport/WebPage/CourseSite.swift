@@ -57,7 +57,8 @@ package struct CourseSite {
         "<a href=\"\(entries[$0.index].fileName)\" title=\"\(entries[$0.index].escapedTitle)\">\($0.label)</a>"
       }
     return try exporter.webPage(
-      ExportPlan(followingLessonOf: exporter.model, exporter.options), links: links.joined()
+      ExportPlan(following: exporter.stopPositions, in: exporter.model.history, exporter.options),
+      links: links.joined()
     ).text
   }
 

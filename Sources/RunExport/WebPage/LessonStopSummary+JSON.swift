@@ -43,3 +43,12 @@ extension LessonStopSummary {
 
   private static func jsonArray(_ texts: [String]) -> JSON { .array(texts.map(JSON.string)) }
 }
+
+extension AnswerStopSummary {
+  var json: JSON {
+    .object([
+      ("text", .string(text)), ("whatIf", .string(question)), ("index", .number(place.index)),
+      ("count", .number(place.count)),
+    ])
+  }
+}

@@ -49,7 +49,10 @@ struct PageData {
   /// `branch` is the name of the history branch that contains those steps.
   mutating func addDiagramMessages(branch: String, _ clusters: [ClusterRecording]) {
     let encodedClusters: [JSON] = clusters.map { cluster in
-      let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.arrowHistories).map {
+      var ids: Set<Int> = []
+      let messages: [(String, JSON)] = (cluster.diagrams + cluster.wholeDiagrams).flatMap(
+        \.arrowHistories
+      ).filter { ids.insert($0[0].arrow.id).inserted }.map {
         ("\($0[0].arrow.id)", encodeMessage($0, in: cluster))
       }
       return .object(messages)
@@ -60,12 +63,16 @@ struct PageData {
 
   mutating func add(_ frame: Frame, of model: Model, _ clusters: [ClusterRecording]) {
     let step: Int = frame.moment.step
-    let stepSummary: StepSummary = StepSummary(model)
+    let stepSummary: StepSummary = StepSummary(
+      model, looksAhead: frame.lessonStopIndex != nil || frame.isLast)
     let clusterStates: [JSON] = zip(stepSummary.clusters, clusters).map { summary, cluster in
       let pointed: (index: Int, messageIDs: [Int])? = cluster.pointedDiagram(
         summary.highlights, at: step)
       return .array([
-        .number(pointed?.index ?? cluster.shownDiagramIndex(at: step, for: summary) ?? 0),
+        .number(
+          pointed?.index
+            ?? (frame.isInAnswer ? cluster.wholeDiagramIndex(at: step, for: summary) : nil)
+            ?? cluster.shownDiagramIndex(at: step, for: summary) ?? 0),
         internLine(summary.heading),
         .array(summary.replicaSummaries.map { internReplicaSummary($0) }),
         .array(summary.clientLines.map { internLine($0) }),

@@ -17,8 +17,9 @@ extension RunExporter {
   /// Builds the web page; `links` is the markup that links to the other pages of a course.
   func webPage(_ plan: ExportPlan, links: String = "") throws(ExportError) -> Output {
     let lessonStops: [LessonStopSummary] = lessonStopSummaries
+    let hasStops: Bool = !lessonStops.isEmpty || !answerStops.isEmpty
     if plan.parts.reduce(0, { $0 + $1.steps.count }) > Self.maxWebPageFrames {
-      let frames: [Frame] = try frames(of: plan, includingStops: !lessonStops.isEmpty)
+      let frames: [Frame] = try frames(of: plan, includingStops: hasStops)
       guard frames.count <= Self.maxWebPageFrames else {
         throw ExportError(
           tooLarge:
@@ -38,11 +39,13 @@ extension RunExporter {
     }
     var tabModel: Model = model
     try visitFrames(
-      of: plan, recordingsByPart, includingStops: !lessonStops.isEmpty, pass: .drawing
+      of: plan, recordingsByPart, includingStops: hasStops, pass: .drawing
     ) { frame, model in
       data.add(frame, of: model, recordingsByPart[frame.stepRangeIndex])
       if let lessonStopIndex = frame.lessonStopIndex,
-        let summary = tabModel.tabSummary(at: frame.moment, stopIndex: lessonStopIndex)
+        let summary = frame.isInAnswer
+          ? answerStop(lessonStopIndex)?.quorums
+          : tabModel.tabSummary(at: frame.moment, stopIndex: lessonStopIndex)
       {
         data.add(summary, atStop: lessonStopIndex)
       }
@@ -52,7 +55,7 @@ extension RunExporter {
     let json: JSON = data.json(
       stops: lessonStops.indices.map {
         exportedLessonStopIndices.contains($0) ? lessonStops[$0].json : .null
-      })
+      } + answerStops.map(\.json))
     let text: String = Template("page.html").filled(with: [
       "signature": exportMarker, "title": title.escapedForXML, "links": links,
       "templates": templates.joined(separator: "\n"), "data": json.textForScriptElement,
@@ -62,7 +65,10 @@ extension RunExporter {
       text: text,
       summary: pluralised(data.frameCount, "step")
         + (lessonStops.isEmpty
-          ? "" : ", \(exportedLessonStopIndices.count) of \(pluralised(lessonStopCount, "stop"))"))
+          ? ""
+          : ", \(exportedLessonStopIndices.count - answerStops.count) of \(pluralised(lessonStopCount, "stop"))")
+        + (answerStops.isEmpty
+          ? "" : ", " + pluralised(answerStops.count { $0.place.index == 0 }, "question")))
   }
 
   /// Returns a cluster's legend and space-time diagrams as HTML `<template>` elements.
@@ -77,7 +83,7 @@ extension RunExporter {
     // changes.
     let lanes: [Principal] = parts.participants
     let panels: [[DiagramPanel]] = parts.map { part in
-      (part.diagrams.isEmpty ? [part.emptyDiagram] : part.diagrams).map {
+      (part.diagrams.isEmpty ? [part.emptyDiagram] : part.diagrams + part.wholeDiagrams).map {
         DiagramPanel($0, of: part, lanes: lanes, writer: writer)
       }
     }

@@ -23,10 +23,15 @@ extension Scene {
   /// empty if `digest` is nil.
   func colouredLetter(_ digest: Digest?, padded: Bool = true) -> Span {
     guard let digest else { return Span("") }
-    let label: String = requestLabel(digest)
+    let label: String = requestLabel(digest) + forgeryMark(digest)
     return Span(
       padded && label.utf8.count < 3 ? " \(label) " : label,
       Style(requestColour(of: digest), .reverse))
+  }
+
+  /// Returns the mark that follows the letter of a request which no client sent; else nothing.
+  func forgeryMark(_ digest: Digest) -> String {
+    world.forgedDigests.contains(digest) ? text(glyphs.faulty) : ""
   }
 
   /// Splits a span so that the labels (A, B, …) of the given requests appear in their colours.

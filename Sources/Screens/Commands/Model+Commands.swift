@@ -210,6 +210,9 @@ extension Model {
     switch command {
     case .help(let topic): return showHelp(on: topic)
     case .withoutArguments(let simpleCommand): return execute(simpleCommand)
+    case .playAnswer(let number):
+      playAnswer(toQuestion: number)
+      return .none
     case .state(let replica):
       select(replica)
       return perform(.showReplicaState)
@@ -258,6 +261,7 @@ extension Model {
     case .invariants: return closePromptAndPerform(.invariants)
     case .legend: return closePromptAndPerform(.legend)
     case .tour: return closePromptAndPerform(.tour)
+    case .questions: return closePromptAndPerform(.listQuestions)
     case .demos: return closePromptAndPerform(.showTab(.start))
     case .exercises: return closePromptAndPerform(.exercises)
     }

@@ -58,16 +58,18 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
       WatchDrawing(scene: scene).drawWatchExpressions(&$0, body.watchExpressions)
     },
   ]
+  let (windowArea, commentaryArea): (Region, Region) = body.regionsOfWindowAndCommentary(
+    extraWindowRows: (model.window as? OutcomeWindow)?.missingRows(in: body.tabArea, scene) ?? 0)
   let overlay: ScreenPart = ScreenPart(
-    "window", body.tabArea, isOverlay: true, hitTest: { _ in .window }
+    "window", windowArea, isOverlay: true, hitTest: { _ in .window }
   ) {
-    if let window = model.window { return window.draw(&$0, body.tabArea, scene) }
+    if let window = model.window { return window.draw(&$0, windowArea, scene) }
     PromptDrawing(model, scene).drawPrompt(&$0, body.tabArea)
   }
   return (scene.omitsDetails ? titleAndFooterParts : headerAndFooterParts)
     + model.tabs[model.tab].parts(displayedScene, body)
     + auxiliaryPanes
-    + commentary.parts(body)
+    + commentary.parts(body, in: commentaryArea)
     + (model.overlay == nil ? [] : [overlay])
 }
 

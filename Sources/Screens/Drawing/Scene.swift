@@ -56,7 +56,12 @@ final class Scene: SharedState {
   private(set) lazy var forkedSequences: [SequenceNumber] = world.forkedSequences
   /// The sequence number whose progress every tab shows.
   private(set) lazy var focusedSequence: SequenceNumber =
-    cursor.sequence ?? pointedItems.sequences.first ?? world.followedSequence
+    chosenSequence ?? world.followedSequence
+
+  /// The sequence number that the user, a lesson or the current round has singled out.
+  var chosenSequence: SequenceNumber? {
+    cursor.sequence ?? pointedItems.sequences.first ?? shownRound?.sequence
+  }
 
   /// A simulation that runs a different protocol for comparison.
   ///
@@ -86,7 +91,7 @@ final class Scene: SharedState {
     (historyCache.messages, historyCache.previousWorld) = (
       comparedSimulation.messages, comparedSimulation.previousWorld
     )
-    playback.animation = nil
+    (playback.animation, playback.shownRound) = (nil, nil)
     historyCache.diagnoses.removeAll()
     // A compared simulation has its own step numbers, so it cannot look up the lesson stop.
     lessonDisplay = state.currentLessonDisplay

@@ -122,4 +122,14 @@ struct BodyLayout {
     )
     self.tabContent = remainingRegion
   }
+
+  /// Gives a window some rows of the commentary, which keeps at least one.
+  func regionsOfWindowAndCommentary(extraWindowRows: Int) -> (window: Region, commentary: Region) {
+    let rows: Int =
+      watchExpressions.rows > 0 ? 0 : max(min(extraWindowRows, commentary.rows - 1), 0)
+    return (
+      Region(x: tabArea.x, y: tabArea.y, columns: tabArea.columns, rows: tabArea.rows + rows),
+      commentary.inset(top: rows)
+    )
+  }
 }

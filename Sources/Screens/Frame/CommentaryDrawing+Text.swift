@@ -9,6 +9,21 @@ internal import Simulation
 /// Each array holds alternative texts, from longest to shortest, so that the caller can pick one
 /// that fits.
 extension CommentaryDrawing {
+  /// The bold line: the round that was just played, or else the last event.
+  ///
+  /// A run that ends in a wait or in a needless message shows its last significant event instead.
+  var headlineTexts: [String] {
+    if let round = scene.shownRound { return round.sentences }
+    let hasEnded: Bool = history.recentEvents.last?.isEmpty == true || world.nextEvent == nil
+    guard hasEnded, world.step > 1, history.isCurrentStepHousekeeping else { return lastEventTexts }
+    guard let events = history.lastSignificantEvents, let time = events.first?.time else {
+      return lastEventTexts
+    }
+    return Narrator(world).clauses(events).map {
+      world.asSentence("at \(time.roundedSecondsText) s: \($0)")
+    }
+  }
+
   var lastEventTexts: [String] {
     // While playback passes over routine background events, keep describing the last significant
     // event.

@@ -14,7 +14,7 @@ struct CommentaryDrawing: Drawing {
   var progressNotice: Notice?
 
   /// Returns the two screen areas to draw: the row for the next event, and the commentary rows.
-  func parts(_ layout: BodyLayout) -> [ScreenPart] {
+  func parts(_ layout: BodyLayout, in area: Region) -> [ScreenPart] {
     [
       ScreenPart("next", layout.nextEvent) {
         guard layout.nextEvent.rows > 0 else { return }
@@ -23,8 +23,8 @@ struct CommentaryDrawing: Drawing {
           nextEventTexts(hasHint: allowsHintInNextEventRow))
         scene.drawLabelledText(&$0, layout.nextEvent, "next", [Span(nextEventText, .muted)])
       },
-      ScreenPart("commentary", layout.commentary) {
-        let region: Region = layout.commentary.inset(horizontally: 1)
+      ScreenPart("commentary", area) {
+        let region: Region = area.inset(horizontally: 1)
         let lines: [[Span]] = commentaryLines(region.size)
         scene.putLines(&$0, lines, in: region.split(bottom: lines.count).bottom)
       },
@@ -47,8 +47,13 @@ struct CommentaryDrawing: Drawing {
     if scene.omitsDetails { return noticeLines }
     // Truncate the invariant violation and the user's note so that, if possible, one row remains
     // for the last event.
+    let lastEventWordings: [[Span]] = headlineTexts.map { stopLabel + [Span($0, .plain.bold)] }
+    let eventRows: Int =
+      scene.shownRound != nil && lastEventWordings[0].columns > size.columns
+      ? max(lastEventWordings[lastEventWordings.count - 1].wrapped(width: size.columns).count, 2)
+      : 1
     let violationAndNoteLines: [[Span]] =
-      allocateRows(violationSpans, leaving: 1) + allocateRows(noteSpans, leaving: 1)
+      allocateRows(violationSpans, leaving: eventRows) + allocateRows(noteSpans, leaving: eventRows)
     // The last event and the wait reason may both say how many votes are needed.
     if scene.omits(.neededVotes) { return noticeLines + violationAndNoteLines }
     // The wait reason says what the cluster is waiting for. Hide it if the View change tab already
@@ -58,8 +63,7 @@ struct CommentaryDrawing: Drawing {
     let showsWaitReason: Bool =
       scene.activeQuestion?.isRevealed != false && !tabShowsWaitReason
       && !scene.isJustBeforeQuestion
-    let maxEventRows: Int = max(freeRows - (showsWaitReason ? 1 : 0), 1)
-    let lastEventWordings: [[Span]] = lastEventTexts.map { [Span($0, .plain.bold)] }
+    let maxEventRows: Int = max(freeRows - (showsWaitReason ? 1 : 0), min(eventRows, freeRows), 1)
     let skippedEventsSuffix: [Span] =
       scene.playback.skippedEventCount == 0
       ? [] : [Span(" (\(scene.playback.skippedEventCount) skipped)", .muted)]
@@ -113,6 +117,13 @@ struct CommentaryDrawing: Drawing {
     let noticeText: String =
       notice.quotesUserInput ? notice.text : scene.keys.replacingKeyNames(notice.text)
     return [Span(errorPrefix + noticeText, notice.isError ? .fault : Style(.notice))]
+  }
+
+  /// The counter of an answer's stops, in the style of a lesson's.
+  private var stopLabel: [Span] {
+    guard let answer = scene.teachingAids.answer, answer.stops[answer.index].step == history.step
+    else { return [] }
+    return [Span(answer.progressLabel + " ", Style(.lesson))]
   }
 
   private var noteSpans: [Span] { spans(ofNote: history.note(at: history.step)) }

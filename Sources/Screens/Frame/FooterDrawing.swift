@@ -1,5 +1,6 @@
 internal import Cells
 internal import Scenarios
+internal import Simulation
 
 /// Draws the bottom row of the screen, which shows hints for the most useful keys.
 struct FooterDrawing: ClickableDrawing {
@@ -130,6 +131,9 @@ struct FooterDrawing: ClickableDrawing {
       case .explainProgress: (priority, order) = (tab == .cluster ? -27 : -6, 13)
       case .replayWithoutCommand: (priority, order) = (tab == .cluster ? -26 : -5, 14)
       case .crash, .delay, .equivocate: priority = tab == .cluster ? -24 : -4
+      case .next(.round): (priority, order) = (tab == .cluster || tab == .diagram ? -31 : -3, 2)
+      case .continueOrPause where model.movesThroughAnswer(1) && !scene.isRunning:
+        (priority, hintText) = (-40, model.offersAnswer ? "play" : "next")
       case .continueOrPause where isInLessonOrTour: (priority, hintText) = (-40, "next")
       case .continueOrPause where scene.isRunning: (priority, hintText) = (-40, "pause")
       case .stepToSignificantEvent(1): (priority, hintText) = (-30, "step")

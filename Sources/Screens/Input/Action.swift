@@ -41,6 +41,8 @@ package enum Action: Hashable, Sendable {
   case invariants
   /// Runs until the result is known, and states it.
   case outcome
+  /// Opens the list of the session's questions.
+  case listQuestions
   /// Searches for faults that would make correct replicas disagree.
   case searchForAttack
   /// Opens a list of the selected replica's variables, from which the user can choose one to watch.
@@ -116,6 +118,16 @@ extension Action {
       .toggleMouse, .screenshot:
       true
     default: false
+    }
+  }
+
+  /// The direction in which the action moves between the stops of a lesson or an answer, if it does.
+  var directionBetweenStops: Int? {
+    switch self {
+    case .continueOrPause: 1
+    case .goBackInLesson: -1
+    case .pageUpOrDown(let direction): direction
+    default: nil
     }
   }
 

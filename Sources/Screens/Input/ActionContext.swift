@@ -62,6 +62,7 @@ enum DeferredAction {
   case beginLongRunningCommand(PendingWork)
   case search(SearchCommand), recordNearestMiss(Attack)
   case goToBranch(Int), goToLessonStop(Int), goToPreviousLessonStop
+  case playAnswer(question: Int?)
   case pause, setSpeed(Speed)
   case open(any Window), closeWindow
   /// Opens the command prompt with this text already typed.
@@ -115,6 +116,7 @@ extension Model {
     case .goToBranch(let branch): goToBranch(at: branch)
     case .goToLessonStop(let stopIndex): goTo(stop: stopIndex)
     case .goToPreviousLessonStop: goToPreviousStop()
+    case .playAnswer(let number): playAnswer(toQuestion: number)
     case .pause: isRunning = false
     case .setSpeed(let speed): preferences.speed = speed
     case .open(let newWindow): window = newWindow

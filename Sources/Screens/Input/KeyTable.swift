@@ -12,7 +12,8 @@ package enum KeyTable {
   static let essentials: [(action: Action, text: String)] = [
     (.faultMenu, "Ask what if: type a few letters, then press Enter"),
     (.stepToSignificantEvent(1), "Step forward"), (.stepToSignificantEvent(-1), "Step back"),
-    (.outcome, "See the outcome; Enter then lists its turning points"),
+    (.next(.round), "Go forward one round (also Shift-→)"),
+    (.outcome, "See the outcome; space then plays it in rounds"),
     (.explainProgress, "Ask why"), (.replayWithoutCommand, "Take the question back"),
     (.selectReplica(0), "Select a replica"), (.crash, "Crash it"), (.delay, "Delay its messages"),
     (.equivocate, "Make it equivocate"),
@@ -204,7 +205,7 @@ extension KeyTable {
   static let playbackBindings = [
     KeyBinding(
       [.character(" ")], "space", .continueOrPause, "run",
-      "run or pause", "in a lesson, go to the next stop",
+      "run or pause", "in a lesson or on an outcome, go to the next stop",
       in: .playback, footerPriority: 1),
     KeyBinding(
       [.backspace], "Bksp", .goBackInLesson, "stop back",
@@ -221,6 +222,19 @@ extension KeyTable {
       "step back to the previous event that changed protocol state", in: .playback,
       footerPriority: 5),
     KeyBinding(
+      [.character("Z"), .shiftRight], "Z S-→", .next(.round), "round",
+      "go to the end of the next round", "S- is Shift", in: .playback, command: "next round",
+      footerPriority: 0
+    ).allowedToBeUnbound,
+    KeyBinding(
+      [.character("Y"), .shiftLeft], "Y S-←", .previous(.round), "round back",
+      "go back to the previous round", in: .playback, command: "back round"
+    ).allowedToBeUnbound,
+    KeyBinding(
+      "J", .listQuestions, "questions", "list this session's questions, to play their answers",
+      in: .playback, command: "questions"
+    ).allowedToBeUnbound,
+    KeyBinding(
       "O", .outcome, "outcome", "run until the result is known, and state it", in: .playback,
       command: "outcome", footerPriority: 0
     ).allowedToBeUnbound,
@@ -231,11 +245,11 @@ extension KeyTable {
       .allowedToBeUnbound,
     KeyBinding(
       [.pageDown, .control("n")], "PgDn Ctrl-N", .pageUpOrDown(1), "next page",
-      "step forward one event", "in a lesson, go to the next stop",
+      "step forward one event", "in a lesson or on an outcome, go to the next stop",
       in: .playback),
     KeyBinding(
       [.pageUp, .control("p")], "PgUp Ctrl-P", .pageUpOrDown(-1), "page back",
-      "step back one event", "in a lesson, go to the previous stop", in: .playback),
+      "step back one event", "in a lesson or an answer, go to the previous stop", in: .playback),
     KeyBinding(
       "]", .next(.phase), "phase", "jump to the next phase of a request", in: .playback,
       command: "next phase", footerPriority: 7),

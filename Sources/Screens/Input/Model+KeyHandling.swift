@@ -38,7 +38,13 @@ extension Model {
     case .paste(let text):
       // Pasted text is never interpreted as key presses.
       return isPromptOpen ? paste(text) : .none
-    case .key(let key):
+    case .key(var key):
+      // Where rounds are out of reach, Shift makes no difference to an arrow.
+      if key == .shiftLeft || key == .shiftRight,
+        isPromptOpen || window?.allows(.next(.round)) == false
+      {
+        key = key == .shiftLeft ? .left : .right
+      }
       if key == .control("c") { return .quit }
       if key == .control("l") { return .redraw }
       if isPromptOpen {
@@ -64,6 +70,7 @@ extension Model {
     advanceTourIfStepDone()
     refreshLesson()
     refreshOutcome()
+    refreshRounds()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
     refreshDiagnoses()
     let requiredHistoryData: [HistoryLookup] =
@@ -107,7 +114,8 @@ extension Model {
   ///
   /// A Mac's delete key sends Backspace, so that key acts as Del wherever it has no other use.
   private func action(for key: Key) -> Action? {
-    key == .backspace && lesson == nil && teachingAids.tour == nil && activeFilter == nil
+    key == .backspace && lesson == nil && teachingAids.tour == nil && teachingAids.answer == nil
+      && activeFilter == nil
       ? .replayWithoutCommand : keys.action(for: key, on: tab)
   }
 
@@ -128,6 +136,13 @@ extension Model {
     {
       showError(rejection)
       return .none
+    }
+    if let direction = action.directionBetweenStops {
+      if movesThroughAnswer(direction), !isRunning {
+        moveThroughAnswer(direction)
+        return .none
+      }
+      teachingAids.answer = nil
     }
     let outcomeWindow: OutcomeWindow? = window as? OutcomeWindow
     if window?.closesForOtherActions == true, !action.isGlobal, action != .enterBigMode,
@@ -167,6 +182,7 @@ extension Model {
     case .toggleJumpMenu: toggle(JumpWindow())
     case .invariants: window = InvariantsWindow()
     case .outcome: beginSearch(.outcome)
+    case .listQuestions: listQuestions()
     case .searchForAttack: beginSearch(.search(SearchCommand.defaultGoal, [:]))
     case .chooseVariableToWatch: openValuesWindow()
     case .toggleStatusCollapsing:
@@ -251,11 +267,14 @@ extension Model {
 
   /// Handles the Escape key.
   ///
-  /// It dismisses the first of these that is active: a window, a quiz, the zoom, the introductory
+  /// It dismisses the first of these that is active: a window, an answer, a quiz, the zoom, the introductory
   /// tour, a search or a selection. If none is active, it returns to the Cluster tab.
   private mutating func handleEscape() {
     if overlay != nil {
+      if window is OutcomeWindow { teachingAids.answer = nil }
       overlay = nil
+    } else if teachingAids.answer.take() != nil {
+      notice = Notice("you left the answer")
     } else if let quizSession = teachingAids.quizSession {
       teachingAids.quizSession = nil
       notice = Notice(

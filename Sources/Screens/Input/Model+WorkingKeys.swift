@@ -30,6 +30,8 @@ extension Model {
 
   private func hasEffect(_ action: Action, _ scene: Scene) -> Bool {
     switch action {
+    case .continueOrPause where movesThroughAnswer(1):
+      teachingAids.answer.map { $0.neighbour(1, of: history.step) != nil } ?? true
     case .continueOrPause: !isPastLastStop
     case .stepToSignificantEvent(-1), .previous: history.step > 0
     case .replayWithoutCommand:
@@ -41,7 +43,7 @@ extension Model {
           !$0.opensSession && $0.start >= stepOfLatestStop
             && ($0.isTakenBackWhole || !$0.words.isEmpty)
         } == true
-    case .outcome: !isBeforeLessonsFirstStep
+    case .outcome, .next(.round): !isBeforeLessonsFirstStep
     case .down: !scene.inFlight.isEmpty
     case .compareBranches where history.branches.count == 1: false
     case .onTab(QuorumsAction.selectNextVote): scene.world.supports(.certificates)

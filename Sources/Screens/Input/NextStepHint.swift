@@ -4,6 +4,7 @@
 /// in the line-based `--plain` mode.
 package enum NextStepHint {
   case request, requestOrCommand, continueStepping, begin, outcome, question, earlierSession
+  case takeBack, listQuestions
   case nextLessonStop, continueToStop, retry, afterLesson
   case openDemo, otherBranches, restartLesson
   case conditionHolds, conditionFails
@@ -16,6 +17,8 @@ package enum NextStepHint {
     case .requestOrCommand: "press n to send a new request, : to type a command"
     case .outcome: "press O for the outcome"
     case .question: "press b to ask another question"
+    case .takeBack: "press U to take the question back"
+    case .listQuestions: "press J"
     case .earlierSession: "press U to return"
     case .continueStepping: "press → to continue"
     case .begin: "press → to step, n to send a new request"
@@ -42,6 +45,8 @@ package enum NextStepHint {
     case .requestOrCommand: "type `request alice append x b` to send a request"
     case .outcome: "type `outcome` for the result"
     case .question: "type `what-if` to ask another question"
+    case .takeBack: "type `take-back` to take the question back"
+    case .listQuestions: "type `questions`"
     case .earlierSession: "type `take-back` to return"
     case .continueStepping: "type `step` to continue"
     case .begin: "press Enter to step, or type `request alice append x b` to send a request"
@@ -69,6 +74,11 @@ extension SharedState {
     // A settings file from an earlier release may use the key for something else.
     if hint == .outcome, !display.isPlainMode, keys.binding(.outcome)?.keys.isEmpty == true {
       return "type :outcome for the result"
+    }
+    if hint == .listQuestions, !display.isPlainMode,
+      keys.binding(.listQuestions)?.keys.isEmpty == true
+    {
+      return "type :questions"
     }
     return display.isPlainMode ? hint.plainModeText : hint.fullScreenText
   }

@@ -62,6 +62,22 @@ package struct LessonHighlights: Sendable {
     includesEvent || includesAtAnyReplica(.reads) || includesAtAnyReplica(.links)
   }
 
+  /// Whether the items need the cards (true) or the diagram (false); nil if both show them equally.
+  var needsCards: Bool? {
+    var (isOnCard, isArrow): (Bool, Bool) = (false, false)
+    for target in targets {
+      switch target {
+      case .sent: isArrow = true
+      case .replicas(_, .name), .replicas(_, .log), .replicas(_, .watermarks), .cluster,
+        .inProtocol:
+        break
+      case .replicas(_, .view), .replicas(_, .sequence), .milestone, .client: isOnCard = true
+      case .replicas, .timer, .rule, .message: return true
+      }
+    }
+    return isArrow ? false : isOnCard ? true : nil
+  }
+
   /// Whether the lesson points at a fact about a replica that the log grid does not show.
   var includesItemOutsideGrid: Bool {
     targets.contains {

@@ -18,9 +18,9 @@ package struct Tour: Hashable, Sendable {
   /// The instruction shown at each tour step.
   static let instructionTexts = [
     "Press b to ask \"what if\". Typing searches the menu; for now, press Enter to crash the primary.",
-    "Press → (the right arrow) to run the next event. The bold line describes it. Press ← to go back.",
+    "Press Z or Shift-→ for the next round. The diagram draws it, and the bold line sums it up. Press → for one event.",
     "Press O to run to the outcome. Capital and small letters are different keys.",
-    "The outcome says what happens, and its reason. Press y to ask why, here or at any step.",
+    "Press space to play the answer, one round at a time. Press y to ask why, here or at any step.",
     "Press U to take the question back.",
   ]
 }
@@ -94,7 +94,8 @@ extension Model {
     case 1: history.step > tour.initialStep
     case 2: window is OutcomeWindow
     case 3:
-      window is WhyWindow || window is QueryWindow
+      teachingAids.answer.map { $0.index == $0.stops.count - 1 } == true || window is WhyWindow
+        || window is QueryWindow
         || (window as? OutcomeWindow)?.showsEvidence == true
     default: history.branches.count > 1 && !cluster.replicas.contains(where: world.isCrashed)
     }

@@ -106,7 +106,8 @@ struct LogColumnDrawing: Drawing {
   }
 
   private func label(_ digest: Digest) -> String {
-    abbreviatesNull ? scene.shortRequestLabel(digest) : scene.requestLabel(digest)
+    (abbreviatesNull ? scene.shortRequestLabel(digest) : scene.requestLabel(digest))
+      + scene.forgeryMark(digest)
   }
 
   func symbol(of state: LogCell.State) -> Span {

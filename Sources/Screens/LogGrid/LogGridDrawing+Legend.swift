@@ -9,11 +9,11 @@ extension LogGridDrawing {
   private typealias Entry = (mark: Span, meaning: String)
 
   /// Returns a line that explains the symbols on the screen, leaving out the common ones if it must.
-  func legendLine(width: Int, namesKey: Bool = false) -> [Span] {
-    let action: Action = .onTab(ClusterAction.moveInLog(1))
-    let keyEntries: [Entry] =
-      namesKey && scene.keys.binding(action)?.keys.isEmpty == false
-      ? [(.symbol(word: scene.keyLabel(action)), "key: select a cell")] : []
+  func legendLine(width: Int, keys: [(action: ClusterAction, meaning: String)] = []) -> [Span] {
+    let keyEntries: [Entry] = keys.filter {
+      scene.keys.binding(.onTab($0.action))?.keys.isEmpty == false
+    }
+    .map { (.symbol(word: scene.keyLabel(.onTab($0.action))), "key: " + $0.meaning) }
     var line: [Span] = []
     var freeWidth: Int = width + 2
     for (mark, meaning) in visibleEntries + keyEntries
@@ -55,6 +55,14 @@ extension LogGridDrawing {
       .symbol(glyphs.notEqualSign, Style(.alert)), "conflict",
       if: disagreements.contains(.conflict) || hasOtherRequest
     )
+    if !world.forgedDigests.isEmpty,
+      let forged = axis.columns.flatMap(\.column.cells).flatMap({
+        [$0.digest].compactMap(\.self) + $0.otherDigests
+      })
+      .first(where: world.forgedDigests.contains)
+    {
+      entries.append((scene.colouredLetter(forged, padded: false), "forged"))
+    }
     add(Milestone.all(in: settings.protocol).dropLast().map { .reached($0) })
     add(
       Span(LogColumnDrawing.earlierViewMark, Style(.viewChange, .bold)),
@@ -86,6 +94,7 @@ extension LogColumnDrawing {
         .symbol(word: Self.earlierViewMark),
         "the phase was reached in an earlier \(formatter.terms.view)"
       ),
+      (.symbol(word: "A" + text(glyphs.faulty)), "a forged request, which no client sent"),
       (symbol(of: .unused), "unused so far"),
       (symbol(of: .gap), "a gap: the replica has missed this proposal"),
       (symbol(of: .withheld), "logged by a faulty \(formatter.terms.primary), but not sent"),

@@ -42,7 +42,7 @@ struct PlaybackAnimation: Hashable, Sendable {
 ///
 /// The replicas show their new state at once.
 struct StepAnimation: Hashable, Sendable {
-  static let frameCount: Int = 6
+  private(set) var frameCount: Int = 6
 
   let start: Instant
   /// The messages that were in flight before the step.
@@ -52,6 +52,11 @@ struct StepAnimation: Hashable, Sendable {
   /// Creates an animation that starts at the simulated time currently on the screen.
   init(from model: Model) {
     (start, inFlight) = (model.shownInstant ?? model.world.now, model.world.inFlight)
+  }
+
+  /// Creates the longer animation of a round, which skips any wait before `earliest`.
+  init(overRoundFrom world: World, notBefore earliest: Instant) {
+    (start, inFlight, frameCount) = (max(world.now, earliest), world.inFlight, 20)
   }
 }
 
@@ -112,7 +117,8 @@ extension Model {
 
   mutating func animate(_ animation: StepAnimation) {
     let showsMessages: Bool =
-      tab == .network || tab == .diagram || tab == .cluster && display.fitsNetworkOrDiagram
+      tab == .network || tab == .diagram
+      || tab == .cluster && ClusterDrawing(scene: Scene(self)).showsMessages
     guard preferences.showsAnimations, showsMessages, !display.isPlainMode,
       animation.start != world.now
     else { return }
@@ -121,7 +127,7 @@ extension Model {
 
   mutating func continueStepAnimation() {
     playback.stepAnimation?.frameNumber += 1
-    if playback.stepAnimation?.frameNumber == StepAnimation.frameCount {
+    if playback.stepAnimation?.frameNumber == playback.stepAnimation?.frameCount {
       playback.stepAnimation = nil
     }
   }
@@ -132,7 +138,7 @@ extension SharedState {
   var shownInstant: Instant? {
     if let stepAnimation = playback.stepAnimation {
       return stepAnimation.start.interpolated(
-        to: world.now, by: Double(stepAnimation.frameNumber) / Double(StepAnimation.frameCount))
+        to: world.now, by: Double(stepAnimation.frameNumber) / Double(stepAnimation.frameCount))
     }
     return isAnimated ? playback.animation?.currentTime : nil
   }

@@ -18,6 +18,7 @@ extension Model {
   mutating func reportHistoryCommand(_ command: TimeCommand, _ work: PendingWork) {
     switch command {
     case .name, .note, .breakAt, .breakOff, .watch, .watchOff, .forget: playback.hasOwnWork = true
+    case .next(.round), .previous(.round): showCurrentRound(comingFrom: work.startStep)
     case .forward, .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime: break
     }
     // Deleting a branch renumbers the others, so update the stored branch indices.

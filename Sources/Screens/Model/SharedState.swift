@@ -36,7 +36,8 @@ extension SharedState {
   /// The value is nil for a command from a lesson's script, and while a screen recording is being
   /// exported.
   var upcomingCommand: Command? {
-    guard let command = history.nextCommand, !display.isForRecording else { return nil }
+    guard let command = history.nextCommand, !display.isForRecording, teachingAids.answer == nil
+    else { return nil }
     // Ignore a request at step 0, because the program sends one automatically when a simulation
     // starts.
     if history.step == 0, case .request = command { return nil }

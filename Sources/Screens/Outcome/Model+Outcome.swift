@@ -69,9 +69,7 @@ extension Model {
   func stepOfQuestion(answeredAt step: Int) -> Int {
     guard let question = currentQuestion, question.end == history.step || step == history.step
     else { return history.step }
-    return (question.followUpStart...question.end).dropFirst().first {
-      history.recordedAction(after: $0)?.isCommand != true
-    } ?? history.step
+    return history.firstPause(in: question)
   }
 }
 

@@ -13,17 +13,21 @@ struct OutcomeWindow: ScrollingWindow {
   let sitsAtBottom: Bool = true
   @CopyOnWrite private var shown: ShownOutcome?
   private var isNarrow: Bool = false
+  private var offersAnswer: Bool = false
 
   init(showsEvidence: Bool = false) { self.showsEvidence = showsEvidence }
 
   var keyHints: String {
-    if isNarrow { return "←: back  " }
-    return "Enter: \(shown?.remedy.isEmpty == false ? "remedy, " : "")turning points  "
-      + (showsEvidence ? "y: phases  ←: back  " : "←: back to the question  ")
+    let play: String = offersAnswer && !showsEvidence ? "Space: play  " : ""
+    if isNarrow { return play + "←: back  " }
+    let choices: String =
+      (shown?.remedy.isEmpty == false ? "remedy, " : "") + (offersAnswer ? "" : "play, ")
+    return "\(play)Enter: \(choices)turning points  \(showsEvidence ? "y: phases  " : "")←: back  "
   }
 
   mutating func refresh(from model: Model) -> Bool {
     (shown, isNarrow) = (model.shownOutcome, (1..<76).contains(model.display.size.columns))
+    offersAnswer = model.offersAnswer
     return shown != nil
   }
 
@@ -50,6 +54,22 @@ struct OutcomeWindow: ScrollingWindow {
     return (text + gap + picture).map { $0 + [Span("".leftAligned(width - $0.columns))] }
   }
 
+  /// Returns the number of rows that the window lacks to leave the logs in `region` visible.
+  func missingRows(in region: Region, _ scene: Scene) -> Int {
+    guard !showsEvidence, scene.tab == .cluster else { return 0 }
+    return lines(for: region, scene).count + scene.totalReplicaCount + 3 - region.rows
+  }
+
+  /// Where the Cluster tab has both, the window covers the cards rather than the diagram.
+  func placement(in region: Region, _ scene: Scene) -> Region {
+    guard scene.display.fitsNetworkOrDiagram else { return region }
+    let pictures: Region = ClusterDrawing(scene: scene).clusterLayout(BodyLayout(scene).tabContent)
+      .diagramsRegion
+    guard !pictures.isEmpty else { return region }
+    return region.inset(
+      bottom: max(min(region.endY - pictures.y, -missingRows(in: region, scene)), 0))
+  }
+
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     guard let shown else { return false }
     switch key {
@@ -57,6 +77,7 @@ struct OutcomeWindow: ScrollingWindow {
     case .left:
       context.request(
         .closeWindow, .historyCommand(.goTo(step: shown.questionStep, branch: nil)))
+    case .pageUp where !showsEvidence, .pageDown where !showsEvidence: return false
     default: return scroll(with: key, context)
     }
     return true

@@ -52,9 +52,13 @@ struct ShownOutcome: Sendable {
   mutating func stopSearch() { search = nil }
 
   func plainModeLines(_ formatter: EventFormatter) -> [String] {
+    resultLines(formatter) + TurningPointsWindow(self).plainModeLines
+  }
+
+  /// Returns the result, the reason and the quorums in words.
+  func resultLines(_ formatter: EventFormatter) -> [String] {
     ["Outcome: " + paragraphs.joined(separator: " ")]
       + [overlap].compactMap { $0.map { OverlapFormatter($0, formatter).paragraph } }
-      + TurningPointsWindow(self).plainModeLines
   }
 }
 
@@ -64,6 +68,10 @@ extension Model {
   /// Shows the result at once; without a terminal, it also waits for the causes.
   mutating func show(_ outcome: Outcome, askedAt step: Int) {
     (shownOutcome, window) = (ShownOutcome(outcome, askedAt: step, in: history), OutcomeWindow())
+    (teachingAids.answer, playback.shownRound) = (nil, nil)
+    if let round = ShownRound(lastSince: startOfAnswer(askedAt: step), in: history) {
+      show(round, comingFrom: history.step)
+    }
     while isSearchingForCauses, !workQueue.runsWorkInSlices {
       if workQueue.isInterruptRequested() {
         shownOutcome?.stopSearch()

@@ -4,7 +4,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Lists the steps that decided an outcome, any remedy, and the step at which it was asked for.
+/// Lists the steps that decided an outcome, any remedy, and the ways back to the question.
 struct TurningPointsWindow: ListWindow {
   private var points: [OutcomeFormatter.TurningPoint]
   private let remedy: [Command]
@@ -18,7 +18,7 @@ struct TurningPointsWindow: ListWindow {
 
   mutating func refresh(from model: Model) -> Bool {
     points = model.shownOutcome?.turningPoints ?? points
-    selectedItemIndex = min(selectedItemIndex, remedyRowCount + points.count)
+    selectedItemIndex = min(selectedItemIndex, rows.count - 1)
     return true
   }
 
@@ -26,6 +26,7 @@ struct TurningPointsWindow: ListWindow {
 
   private var rows: [(label: String, text: String, command: String)] {
     (remedy.isEmpty ? [] : [("remedy", "\(remedy.summary), and see the outcome", remedy.summary)])
+      + [("", "play the answer in rounds", "play-answer")]
       + points.map {
         ("\($0.event.time.roundedSecondsText) s", $0.text, "goto \($0.event.step)")
       }
@@ -46,13 +47,18 @@ struct TurningPointsWindow: ListWindow {
       },
       selectedIndex: selectedItemIndex,
       detail: [[Span(": ", .label), Span(rows[selectedItemIndex].command, Style(.key))]],
-      keyHints: "Enter: \(selectedItemIndex < remedyRowCount ? "apply" : "go there")  Esc: close",
+      keyHints:
+        "Enter: \(selectedItemIndex < remedyRowCount ? "apply" : selectedItemIndex == remedyRowCount ? "play" : "go there")  Esc: close",
       maxDetailRows: 1)
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     guard key == .enter || key == .left else { return moveSelection(key, among: rows.count) }
-    let index: Int = key == .left ? points.count : selectedItemIndex - remedyRowCount
+    let index: Int = key == .left ? points.count : selectedItemIndex - remedyRowCount - 1
+    if index == -1 {
+      context.request(.playAnswer(question: nil))
+      return true
+    }
     guard index >= 0 else {
       context.request(.applyAndClose(remedy), .search(.outcome))
       return true

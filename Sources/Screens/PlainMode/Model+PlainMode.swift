@@ -249,7 +249,7 @@ extension Model {
   }
 
   /// The current step, branch and simulated time, as one line.
-  private var positionText: String {
+  var positionText: String {
     "step \(history.step) of \(history.end) on branch \(history.branches[history.branch].name), "
       + "\(world.now.roundedSecondsText) s"
   }

@@ -107,6 +107,12 @@ extension Model {
         printQuestion(printLine)
       }
       return effect
+    case .statement(.historyCommand(.next(.round))), .statement(.historyCommand(.previous(.round))):
+      let effect: UpdateEffect = submitToPrompt(line, printLine)
+      if notice?.isError != true {
+        (shownRound == nil ? [positionText] : roundLines).forEach(printLine)
+      }
+      return effect
     case .statement(.historyCommand(.goTo)): return navigateAndPrintPosition(line, printLine)
     case .statement(.lesson(.show(let tabSelection))):
       let effect: UpdateEffect = submitToPrompt(line, printLine)
@@ -141,6 +147,14 @@ extension Model {
         printLine("open \(demo.name)  # \(demo.title)")
       }
       return .none
+    case .withoutArguments(.questions):
+      listQuestions()
+      (window as? QuestionsWindow)?.plainModeLines.forEach(printLine)
+      return .none
+    case .playAnswer:
+      let effect: UpdateEffect = submitToPrompt(command.text, printLine)
+      if !isWorking, notice?.isError != true { roundLines.forEach(printLine) }
+      return effect
     case .withoutArguments(.replay): return navigateAndPrintPosition("goto 0", printLine)
     case .withoutArguments(.faster), .withoutArguments(.slower), .withoutArguments(.zoom),
       .withoutArguments(.redraw), .withoutArguments(.legend),

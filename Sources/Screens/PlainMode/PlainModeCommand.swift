@@ -16,6 +16,7 @@ enum PlainModeCommand: String, CaseIterable {
   case backward
   /// Jumps to the next protocol phase of a request.
   case phase
+  case round
   case event
   case start
   case end
@@ -53,6 +54,7 @@ enum PlainModeCommand: String, CaseIterable {
     case .forward:
       "step to the next event that changes protocol state, skipping STATUS and duplicates"
     case .backward: "step back to the previous event that changed protocol state"
+    case .round: "go to the end of the next round, and sum it up (`back round` returns)"
     case .phase: "jump to the next phase of a request (same as `next phase`)"
     case .event:
       "jump to the next view change, fault, timeout, rejected message, stable checkpoint, "
@@ -85,7 +87,7 @@ enum PlainModeCommand: String, CaseIterable {
     switch command {
     // If one of these commands has an argument, as in `next view`, leave the line to the general
     // command parser.
-    case .next, .previous, .forward, .backward, .phase, .event, .start, .end:
+    case .next, .previous, .forward, .backward, .phase, .round, .event, .start, .end:
       guard words.count == 1 else { return nil }
     // Only an unquoted file path is handled here. Quoted paths, demo names and `open again` are
     // left to the general command parser.
@@ -109,6 +111,9 @@ extension Model {
     _ command: PlainModeCommand, _ arguments: [String], _ printLine: (String) -> Void
   ) -> UpdateEffect {
     switch command {
+    case .next where movesThroughAnswer(1): moveThroughAnswerAndPrint(1, printLine)
+    case .previous where movesThroughAnswer(-1): moveThroughAnswerAndPrint(-1, printLine)
+    case .round: return executeAndPrint("next round", printLine)
     case .next: return advanceAndPrint(printLine)
     case .previous:
       let effect = runAndPrintSteps(printLine) { $0.performAndRefresh(.goBackInLesson) }
@@ -272,7 +277,9 @@ extension Model {
 
   /// The commands that control the display, which plain mode describes in its own words or lacks.
   private static let displayKeywords: [String] =
-    ScreenCommand.table.keywords + ["focus", "big", "values"]
+    ScreenCommand.table.keywords.filter { !["questions", "play-answer"].contains($0) } + [
+      "focus", "big", "values",
+    ]
 
   /// Returns one help line for each completion of `line`.
   private func completionHelpLines(_ line: String, except excluded: [String] = []) -> [String] {

@@ -13,7 +13,9 @@ extension Model {
   /// To finish the command, the full-screen interface calls ``continueWork(until:clock:)``, and the
   /// `--plain` mode calls ``finishSearch(clock:showProgress:output:)``. Elsewhere, such as in a
   /// screenshot, the command finishes before this method returns.
-  mutating func beginSearch(_ command: SearchCommand) {
+  mutating func beginSearch(
+    _ command: SearchCommand, playsAnswer: Bool = false, ignoresLaterCommands: Bool = false
+  ) {
     do throws(CommandError) {
       if case .search = command, isExerciseUnsolved {
         throw CommandError(
@@ -23,15 +25,29 @@ extension Model {
         throw CommandError("nothing has happened yet", help: hint(.nextLessonStop))
       }
       let remark: String? = command == .outcome ? prepareOutcome() : nil
+      let fork: (step: Int, history: History)? =
+        ignoresLaterCommands ? try forkBeforeNextCommand() : nil
       workQueue.search = try SearchCommandRunner(
-        command, in: history, question: currentQuestion, defaults: defaultsToCompare,
+        command, in: fork?.history ?? history, question: currentQuestion,
+        defaults: defaultsToCompare,
         findsRemedies: !isExerciseUnsolved && !hasUnsolvedExercise)
       workQueue.search?.remark = remark
+      workQueue.search?.playsAnswer = playsAnswer
+      workQueue.search?.fork = fork
     } catch {
       if isPromptOpen { prompt.rejectionReason = error.description }
       return showError(error.description)
     }
     runSearch()
+  }
+
+  private func forkBeforeNextCommand() throws(CommandError) -> (step: Int, history: History)? {
+    guard let next = history.recordedCommands(after: history.step, upTo: history.end).first else {
+      return nil
+    }
+    var forked: History = try history.forked(at: next.step - 1, named: nil)
+    forked.seek(history.step)
+    return (next.step - 1, forked)
   }
 
   /// Reports that a jump has found nothing, and what happens instead.
@@ -72,6 +88,7 @@ extension Model {
         return
       }
       show(report, of: runner.command, on: newHistory)
+      if runner.playsAnswer { playShownOutcome() }
     } catch {
       showError(error.description)
     }
@@ -162,7 +179,9 @@ extension Model {
     let lines: [String]? =
       result?.plainModeLines(exactTimeFormatter)
       ?? (window is OutcomeWindow ? shownOutcome : nil)?.plainModeLines(exactTimeFormatter)
-    for line in lines ?? [] { output(line.escapingControlCharacters) }
+    for line in lines ?? (teachingAids.answer == nil ? [] : roundLines) {
+      output(line.escapingControlCharacters)
+    }
     if case .nearestMiss(let miss)? = result?.offer {
       output(
         "To make it a branch, type `search \(miss.goal.text)` with the same options."

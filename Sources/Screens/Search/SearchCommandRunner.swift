@@ -46,6 +46,10 @@ struct SearchCommandRunner: Sendable {
   var remark: String?
   /// The error of a jump that found nothing; the outcome is then only stated, and not gone to.
   var failedJump: CommandError?
+  /// Whether the outcome's answer is played from its start.
+  var playsAnswer: Bool = false
+  /// The last step before the commands that the outcome ignores, and a history without them.
+  var fork: (step: Int, history: History)?
   private var stage: Stage
   /// The clock's latest reading, used to accumulate `elapsed`.
   private var lastClockReading: Duration?
@@ -157,11 +161,20 @@ struct SearchCommandRunner: Sendable {
       if let outcome, let failedJump {
         throw CommandError(failedJump.reason, help: "instead: " + OutcomeFormatter(outcome).result)
       }
-      stage = outcome.map { .recordingOutcome($0, history) } ?? .findingOutcome(trial)
+      // The new branch is kept only if the answer runs into it.
+      let forked: History? = fork.flatMap { outcome?.world.step ?? 0 > $0.step ? $0.history : nil }
+      stage = outcome.map { .recordingOutcome($0, forked ?? history) } ?? .findingOutcome(trial)
     case .recordingOutcome(let outcome, var copy):
       let count: Int = min(outcome.world.step - copy.step, 8 * Self.recordedStepsPerCall)
       guard count > 0 else {
-        if let wait = outcome.remainingTime { try copy.perform(.run(wait)) }
+        if let wait = outcome.remainingTime {
+          // Unlike `run`, this stops before a later command of the same instant.
+          if copy.nextRecordedAction == .wait(wait) {
+            try copy.advance()
+          } else if fork == nil {
+            try copy.perform(.run(wait))
+          }
+        }
         return (Report(summary: remark ?? "", outcome: outcome), copy)
       }
       var operation: ResumableOperation = ResumableOperation(

@@ -1,7 +1,7 @@
 internal import Scenarios
 internal import Language
 package import Cells
-internal import Evidence
+package import Evidence
 internal import Explanations
 package import PBFT
 internal import Simulation
@@ -28,6 +28,7 @@ package struct ClusterSummary: Sendable {
   /// The sequence number on the cards; nil if it is finished and violates nothing.
   package let unsettledSequence: SequenceNumber?
   package let isFocusOnViolation: Bool
+  package let diagramFocus: MessageDiagramLog.Focus
   package let replicaSummaries: [ReplicaSummary]
   /// A line for each client that has sent a request.
   package let clientLines: [[Span]]
@@ -63,7 +64,7 @@ extension ClusterDrawing {
       ] + header.faultStatusSpans(100) + pointedFacts,
       logGridRows: grid.tableRows, logLegend: grid.legendLine(width: 2 * Self.summaryGridWidth),
       unsettledSequence: scene.isFocusUnsettled ? scene.focusedSequence : nil,
-      isFocusOnViolation: world.sequenceInViolation != nil,
+      isFocusOnViolation: world.sequenceInViolation != nil, diagramFocus: scene.diagramFocus,
       replicaSummaries: cards,
       clientLines: world.clients.filter {
         $0.outstandingRequest != nil || $0.lastAcceptedReply != nil
@@ -101,20 +102,22 @@ package struct StepSummary: Sendable {
   package let waitingForText: String?
   package let network: NetworkSnapshot?
 
-  package init(_ model: Model) {
+  /// Without `looksAhead`, the waiting line has no forecast, which would take a trial run.
+  package init(_ model: Model, looksAhead: Bool = true) {
     let scenes: [Scene] = model.scenesPerProtocol
     network = NetworkSnapshot(model)
     clusters = scenes.map { ClusterDrawing(scene: $0).clusterSummary }
     let sentences: [String] = CommentaryDrawing(scene: scenes[0], notice: model.notice)
-      .lastEventTexts
+      .headlineTexts
     lastEventText =
       scenes[0].omits(.neededVotes)
       ? "" : sentences[model.history.step == 0 ? sentences.count - 1 : 0]
+    let diagnosis: Diagnosis = Diagnosis(of: model.world, findsRemedies: false)
     let waitingForWordings: [String] =
       scenes[0].omits(.neededVotes)
       ? []
       : DiagnosisFormatter(
-        Diagnosis(of: model.world, findsRemedies: false).completed, in: model.world,
+        looksAhead ? diagnosis.completed : diagnosis, in: model.world,
         scenes[0].formatter
       )
       .waitingLineTexts

@@ -141,6 +141,7 @@ struct JumpWindow: ListWindow {
     case .fault: "A replica or link is broken or repaired, or a rule is disabled or enabled."
     case .timeout: "A view-change timer expires."
     case .at(let replica): "Any event at \(replica)."
+    case .round: "The end of a round."
     case .change: "A value of a replica changes."
     case .note: "A step with a note. Press \" to add a note to the current step."
     }

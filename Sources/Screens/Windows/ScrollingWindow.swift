@@ -12,13 +12,17 @@ protocol ScrollingWindow: Window {
   var keyHints: String { get }
   /// Whether the window leaves the top of the tab visible, instead of being centred.
   var sitsAtBottom: Bool { get }
+  /// Returns the part of the tab's region in which the window is placed.
+  func placement(in region: Region, _ scene: Scene) -> Region
 }
 
 extension ScrollingWindow {
   var keyHints: String { "" }
   var sitsAtBottom: Bool { false }
+  func placement(in region: Region, _ scene: Scene) -> Region { region }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
+    let region: Region = placement(in: region, scene)
     let (area, wrappedLines, maxScroll) = windowLayout(region, lines(for: region, scene))
     let moreIndicator: String =
       scrollOffset < maxScroll ? "\(text(scene.glyphs.arrowDown)) more  " : ""

@@ -1,5 +1,8 @@
 internal import PBFT
 
+/// A question with the index of the branch on which it was asked.
+package typealias RecordedQuestion = (branch: Int, question: AskedQuestion)
+
 /// Records and finds the user's questions.
 extension History {
   /// The last question on this branch that began before the current step.
@@ -10,6 +13,26 @@ extension History {
   /// The latest question, unless a lesson, a search or a replay has given a command since.
   package var currentQuestion: AskedQuestion? {
     latestQuestion.flatMap { recordedCommands(after: $0.end, upTo: step).isEmpty ? $0 : nil }
+  }
+
+  /// The questions on all branches: those with an outcome, and those that no command has followed.
+  package var recordedQuestions: [RecordedQuestion] {
+    branches.indices.flatMap { index in
+      branches[index].questions.filter { question in
+        !question.words.isEmpty
+          && (question.isAnswered
+            || question == branches[index].questions.last
+              && !recordedActions(of: index, after: question.end, upTo: branches[index].end)
+                .contains(where: \.isCommand))
+      }.map { (index, $0) }
+    }
+  }
+
+  /// Returns the step after which a question, or its latest follow-up, first lets time pass.
+  package func firstPause(in question: AskedQuestion) -> Int {
+    (question.followUpStart...question.end).dropFirst().first {
+      recordedAction(after: $0)?.isCommand != true
+    } ?? question.end
   }
 
   /// Returns a question's own commands, and those of its set-up.

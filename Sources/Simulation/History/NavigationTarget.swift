@@ -28,8 +28,10 @@ public enum NavigationTarget: Hashable, Sendable {
   case note
   /// The value of a watch expression changes.
   case change(WatchExpression)
+  /// A round ends: the events of one kind that move a request or a view change on.
+  case round
 
-  /// The targets that take no argument, in menu order.
+  /// The targets that take no argument and can be counted, in menu order.
   public static let withoutArguments: [NavigationTarget] = [
     .phase, .event, .view, .refusal, .violation, .checkpoint, .fault, .timeout, .note,
   ]
@@ -48,6 +50,7 @@ public enum NavigationTarget: Hashable, Sendable {
     case .at(let replica): "at \(replica)"
     case .note: "note"
     case .change: "change"
+    case .round: "round"
     }
   }
 
@@ -60,7 +63,7 @@ public enum NavigationTarget: Hashable, Sendable {
     case .refusal: "rejection"
     case .checkpoint: "stable checkpoint"
     case .at(let replica): "event at \(replica)"
-    case .violation, .fault, .timeout, .note, .change: keyword
+    case .violation, .fault, .timeout, .note, .change, .round: keyword
     }
   }
 }
@@ -96,11 +99,10 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
 
   /// Whether a step with these flags has the kind of event that `target` asks for.
   ///
-  /// The targets `.note` and `.change` have no flags, and never match.
+  /// The targets `.note`, `.change` and `.round` have no flags, and never match.
   func matches(_ target: NavigationTarget) -> Bool { !isDisjoint(with: Self.flags(for: target)) }
 
-  /// Returns the flags for the kind of event that `target` asks for; empty for `.note` and
-  /// `.change`.
+  /// Returns the flags for the kind of event that `target` asks for; empty if it has none.
   static func flags(for target: NavigationTarget) -> StepMarks {
     switch target {
     case .phase: .phase
@@ -112,7 +114,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
     case .fault: .fault
     case .timeout: .timeout
     case .at(let replica): StepMarks(rawValue: 1 << (firstReplicaBit + UInt32(replica.index)))
-    case .note, .change: []
+    case .note, .change, .round: []
     }
   }
 

@@ -248,6 +248,16 @@ public struct ResumableOperation: Sendable {
       try history.validate(.change(watchExpression))
       stage = .searchingForward
       forwardSearch = ForwardSearch(forChangeOf: watchExpression, from: history)
+    case .next(.round):
+      guard let round = history.round(after: step) else {
+        hasFoundNothing = true
+        throw CommandError("there is no further round", help: "send a request to continue")
+      }
+      self = ResumableOperation(from: history, forward: round.lastStep - step, untilOneOf: [])
+    case .previous(.round):
+      try history.checkCanGoBack()
+      history.seek(history.round(before: step)?.lastStep ?? 0)
+      return true
     case .next(let target):
       if try history.goToNext(target) { return true }
       stage = .searchingForward

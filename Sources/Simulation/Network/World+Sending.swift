@@ -188,6 +188,16 @@ extension World {
       proposedDigest = digest
     default: return
     }
-    if proposedDigest != Batch.null.digest { runRecord.proposedDigests.insert(proposedDigest) }
+    guard proposedDigest != Batch.null.digest else { return }
+    let isNew: Bool = runRecord.proposedDigests.insert(proposedDigest)
+    guard isNew || !forgedDigests.isEmpty, let batch = message.proposedBatch,
+      batch.digest == proposedDigest
+    else { return }
+    // A digest does not cover the signature, so the client may yet send the same request.
+    if batch.requests.allSatisfy(\.isFromClaimedSender) {
+      runRecord.forgedDigests.remove(proposedDigest)
+    } else if isNew {
+      runRecord.forgedDigests.insert(proposedDigest)
+    }
   }
 }

@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 
 /// The facts that a simulation records about its run, for evaluating conditions and checking
 /// invariants.
@@ -11,6 +11,8 @@ struct RunRecord: Equatable, Sendable {
   ///
   /// The user interface labels the first digest A, the second B, and so on.
   var proposedDigests = DigestList()
+  /// Those of `proposedDigests` whose batch has a request that its client did not send.
+  var forgedDigests: Set<Digest> = []
   /// The requests that each client has sent, in timestamp order; filled only if the recording
   /// option `.fullHistory` is on.
   var requests: [ChunkedList<Request>]
@@ -61,4 +63,7 @@ extension World {
   ///
   /// The user interface labels the first digest A, the second B, and so on.
   public var requestLabels: DigestList { runRecord.proposedDigests }
+
+  /// The digests of the proposed batches that have a request which its client did not send.
+  package var forgedDigests: Set<Digest> { runRecord.forgedDigests }
 }

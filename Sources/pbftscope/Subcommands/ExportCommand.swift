@@ -55,6 +55,12 @@ struct ExportCommand: ParsableCommand {
     help: ArgumentHelp("Export only the messages about this sequence number.", valueName: "n"))
   var seq: Int?
 
+  @Option(
+    help: ArgumentHelp(
+      "Draw a request, such as alice/1, through its view changes as one figure.", valueName: "name")
+  )
+  var request: String?
+
   @Option(help: ArgumentHelp("Export only the messages of this view.", valueName: "v"))
   var view: String?
 
@@ -74,7 +80,7 @@ struct ExportCommand: ParsableCommand {
   var course: Bool = false
 
   func run() throws {
-    let options: ExportOptions = try makeOptions()
+    var options: ExportOptions = try makeOptions()
     if course { return try exportCourse(options) }
     guard let file else {
       throw fail(
@@ -92,6 +98,11 @@ struct ExportCommand: ParsableCommand {
       try OutputFile(exportingTo: $0, sparing: [file])
     }
     let model: Model = try loadModel(from: file, for: format)
+    if let request {
+      do throws(LanguageError) {
+        options.request = try ExportOptions.request(named: request, in: model.world.configuration)
+      } catch { throw fail("--request \(request): \(error.message)") }
+    }
     var exporter: RunExporter = RunExporter(
       model.history, lesson: model.lesson, name: defaultExportTitle(of: file), options: options)
     exporter.shouldContinue = {
@@ -140,7 +151,7 @@ struct ExportCommand: ParsableCommand {
     (validCourseOptions.format, validCourseOptions.includesBackgroundTraffic) = (
       format == nil ? nil : .html, housekeeping
     )
-    guard file == nil, options == validCourseOptions else {
+    guard file == nil, request == nil, options == validCourseOptions else {
       throw fail(
         "--course writes every lesson as HTML; expected only --output FOLDER and --housekeeping")
     }

@@ -86,6 +86,7 @@ struct OpenCommand: ParsableCommand {
       model.showFileError("autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
     model.show(report: loadedRun.report.lines)
+    if !plain { model.announceQuestions() }
     var eventLoop = EventLoop(
       model, on: loadedRun.scenario, journal: autosaveJournal, maxSteps: maxSteps, launchFile: file,
       overwritableFiles: loadedRun.isSafeToOverwrite && toLine == nil

@@ -130,7 +130,7 @@ struct Shot: ParsableCommand {
     ("up", .up), ("down", .down), ("left", .left), ("right", .right), ("home", .home),
     ("end", .end), ("pgup", .pageUp), ("pgdn", .pageDown), ("enter", .enter), ("esc", .escape),
     ("tab", .tab), ("space", .character(" ")), ("backspace", .backspace), ("bksp", .backspace),
-    ("del", .delete),
+    ("del", .delete), ("shift-left", .shiftLeft), ("shift-right", .shiftRight),
   ]
 
   /// Advances the run to the point to be shown.

@@ -17,7 +17,9 @@ package struct Display: Sendable {
   var wantsValues: Bool?
   /// Whether the Cluster tab shows the sequence diagram rather than the network when only one of
   /// them fits.
-  var prefersDiagram: Bool = false
+  var prefersDiagram: Bool = true
+  /// Whether the user wants the cards where only they or the diagram fit; nil leaves that to the lesson.
+  var wantsCards: Bool?
   var diagramAxis: MessageDiagram.Axis = .phases
   /// Whether only the focused pane is shown.
   package internal(set) var isZoomed: Bool = false
@@ -31,7 +33,7 @@ package struct Display: Sendable {
     Display(
       size: size, isPlainMode: isPlainMode, wantsBigMode: wantsBigMode,
       wantsDetails: wantsDetails,
-      prefersDiagram: prefersDiagram)
+      prefersDiagram: prefersDiagram, wantsCards: wantsCards)
   }
 
   /// Whether big mode (the enlarged layout for projectors) is on, by the user's choice or because

@@ -19,6 +19,8 @@ package struct Playback: Sendable {
   var skippedEventCount: Int = 0
   /// Whether the mouse button is held on the timeline bar.
   var isScrubbing: Bool = false
+  /// The round that the user has just moved to, with the ID of its branch.
+  var shownRound: (round: ShownRound, branchID: Int)?
   var undoLog: UndoLog = UndoLog()
   /// Whether this session was opened for a question, and the program still holds the one before it.
   var hasEarlierSession: Bool = false

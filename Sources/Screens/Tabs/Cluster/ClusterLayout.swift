@@ -19,6 +19,11 @@ struct ClusterLayout {
   /// The region for the network drawing, the sequence diagram, or both.
   private(set) var diagramsRegion: Region = Region(size: .zero)
 
+  /// Whether there is room for the cards or for the diagram, but not for both.
+  private(set) var offersCardsOrDiagram: Bool = false
+  /// The region of the diagram if it stands in for the cards.
+  private(set) var lanesRegion: Region = Region(size: .zero)
+
   /// How the cards are arranged, and the heights of one card.
   struct Cards {
     let rowCount: Int
@@ -30,6 +35,19 @@ struct ClusterLayout {
   private static let minimumDiagramRows: Int = 10
 
   init(_ region: Region, _ scene: Scene, cards: Cards) {
+    self.init(withCardsIn: region, scene, cards: cards)
+    // The diagram needs a heading, a client, and two rows for each replica.
+    let (grid, below): (Region, Region) = region.split(top: scene.totalReplicaCount + 1)
+    let spareRows: Int = below.rows - 2 - 2 * scene.totalReplicaCount
+    offersCardsOrDiagram =
+      diagramsRegion.isEmpty && spareRows >= 0 && region.columns >= 76 && !scene.display.isBigMode
+    guard offersCardsOrDiagram, !scene.prefersCards else { return }
+    (gridRegions, gridRowHeight, isGridBesideTable, hasCards) = ([grid], 1, false, false)
+    (replicasRegion, clientsRegion) = (Region(size: .zero), Region(size: .zero))
+    (legendRegion, lanesRegion) = below.split(top: spareRows > 1 ? 1 : 0) as (Region, Region)
+  }
+
+  private init(withCardsIn region: Region, _ scene: Scene, cards: Cards) {
     let count: Int = scene.totalReplicaCount
     let clientRows: Int = scene.display.isBigMode ? 0 : 1
     let (listRows, cardRows): (Int, Int) = (count + 1, cards.rowCount * cards.minimumHeight)
@@ -59,7 +77,8 @@ struct ClusterLayout {
         && fullRows + spareRows >= (hasCards ? max(cardRows, fullRows - 2) : listRows)
       replicasRegion = take(
         hasDiagrams
-          ? fullRows + min(spareRows, hasCards ? spareRows / 3 : 0) : rest.rows - clientRows)
+          ? fullRows + min(spareRows, hasCards ? max(spareRows - 12, 0) / 2 : 0)
+          : rest.rows - clientRows)
     } else if listRows <= region.rows {
       // The table and the grid share their rows.
       let tableWidth: Int =

@@ -5,9 +5,8 @@ internal import Simulation
 
 /// A keyboard or mouse action specific to the Cluster tab.
 enum ClusterAction: TabAction {
-  /// Toggles between the network picture and the sequence diagram, on a screen that has room for
-  /// only one of them.
-  case swapNetworkAndDiagram
+  /// Swaps the diagram with the cards or, where both fit, with the picture of the network.
+  case swapDiagram
   /// A click on a message in a replica's log.
   ///
   /// The click opens the message if the replica already has the focus, and otherwise selects the
@@ -19,10 +18,15 @@ enum ClusterAction: TabAction {
   func perform(on tab: inout ClusterTab, _ context: inout ActionContext) {
     switch self {
     case .moveInLog(let direction): Self.moveInLog(direction, &context)
-    case .swapNetworkAndDiagram
+    case .swapDiagram
+    where !context.display.isZoomed
+      && ClusterDrawing(scene: context.scene).clusterLayout(context.layout.tabContent)
+        .offersCardsOrDiagram:
+      context.display.wantsCards = !context.scene.prefersCards
+    case .swapDiagram
     where context.display.fitsNetworkOrDiagram && !context.display.fitsNetworkAndDiagram:
       context.display.prefersDiagram.toggle()
-    case .swapNetworkAndDiagram:
+    case .swapDiagram:
       context.showError(
         context.display.fitsNetworkOrDiagram
           ? "the network and the diagram are both shown already"

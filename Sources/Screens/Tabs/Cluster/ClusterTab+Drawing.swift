@@ -6,7 +6,7 @@ internal import Simulation
 
 /// Draws the Cluster tab: the log grid, a card or table row for each replica, and the clients.
 ///
-/// A large screen also shows the network drawing, the sequence diagram, or both.
+/// A large screen adds the diagram, the network, or both. On a small one, the diagram replaces the cards.
 struct ClusterDrawing: Drawing {
   let scene: Scene
   var logScroll: LogScrollPosition?
@@ -24,6 +24,12 @@ struct ClusterDrawing: Drawing {
           usefulHeight: height + (scene.isInLesson ? 0 : 1)))
   }
 
+  /// Whether the tab draws messages, in the diagram or in the network.
+  var showsMessages: Bool {
+    let layout: ClusterLayout = clusterLayout(BodyLayout(scene).tabContent)
+    return !display.isZoomed && !(layout.lanesRegion.isEmpty && layout.diagramsRegion.isEmpty)
+  }
+
   func cardRowCount(_ region: Region) -> Int {
     let count: Int = scene.totalReplicaCount
     let cardsPerRow: Int = max(region.columns / (count <= 5 ? 15 : 20), 1)
@@ -37,6 +43,10 @@ struct ClusterDrawing: Drawing {
     }
     if display.isZoomed { return zoomedScreenParts(bodyLayout.tabContent) }
     let layout: ClusterLayout = clusterLayout(bodyLayout.tabContent)
+    guard layout.lanesRegion.isEmpty else {
+      return logGridParts(layout) + diagramParts(layout.lanesRegion, replacesCards: true)
+        + InFlightListDrawing(scene: scene).parts(bodyLayout)
+    }
     let replicaParts: [ScreenPart] =
       !layout.hasCards
       ? replicaRowParts(layout.replicasRegion, layout)
@@ -71,26 +81,33 @@ struct ClusterDrawing: Drawing {
     } + [
       ScreenPart("log legend", legend) {
         scene.putLines(
-          &$0,
-          [
-            grid.legendLine(
-              width: legend.columns, namesKey: scene.tab == .cluster)
-          ], in: legend)
+          &$0, [grid.legendLine(width: legend.columns, keys: legendKeys(layout))], in: legend)
       }
     ]
   }
 
   private func networkAndDiagramParts(_ region: Region) -> [ScreenPart] {
     guard region.rows > 0 else { return [] }
-    let (network, diagram) = (NetworkDrawing(scene: scene), DiagramDrawing(scene: scene))
+    let network: NetworkDrawing = NetworkDrawing(scene: scene)
     guard display.fitsNetworkAndDiagram else {
-      return [
-        display.prefersDiagram
-          ? diagram.screenPart("diagram", region) : network.screenPart("network", region)
-      ]
+      return display.prefersDiagram
+        ? diagramParts(region, replacesCards: false) : [network.screenPart("network", region)]
     }
-    let halves: [Region] = region.columns(2, gap: 2)
-    return [network.screenPart("network", halves[0]), diagram.screenPart("diagram", halves[1])]
+    let (left, right): (Region, Region) = region.split(left: max(region.columns * 2 / 5, 78))
+    return [network.screenPart("network", left)]
+      + diagramParts(right.inset(left: 1), replacesCards: false)
+  }
+
+  private func legendKeys(_ layout: ClusterLayout) -> [(action: ClusterAction, meaning: String)] {
+    guard scene.tab == .cluster else { return [] }
+    let other: String? =
+      if layout.offersCardsOrDiagram {
+        layout.lanesRegion.isEmpty ? "diagram" : "cards"
+      } else {
+        layout.diagramsRegion.isEmpty || display.fitsNetworkAndDiagram || !display.prefersDiagram
+          ? nil : "network"
+      }
+    return (other.map { [(.swapDiagram, $0)] } ?? []) + [(.moveInLog(1), "select a cell")]
   }
 }
 

@@ -11,12 +11,12 @@ struct ClusterTab: TabDefinition {
   var logScroll: LogScrollPosition?
 
   static let title = "Cluster"
-  static let shortDescription = "each replica's log, votes, timer and events"
+  static let shortDescription = "each replica's log, votes, timer and messages"
 
   static let keys: [KeyBinding] = [
     keyBinding(
-      [.character("/")], "/", ClusterAction.swapNetworkAndDiagram, "swap",
-      "switch between the diagram and the network below the replicas (large screens only)"
+      [.character("/")], "/", ClusterAction.swapDiagram, "swap",
+      "swap the diagram with the cards or, on a large screen, with the network"
     ).allowedToBeUnbound,
     keyBinding(
       [.character("\\"), .wordRight], "\\ Alt-→", ClusterAction.moveInLog(1), "seq",
@@ -43,9 +43,7 @@ struct ClusterTab: TabDefinition {
 
   /// Returns the kinds of data that this tab needs from a scan of the history.
   func requiredHistoryData(on display: Display) -> [HistoryLookup] {
-    let showsDiagram: Bool =
-      display.fitsNetworkAndDiagram || display.fitsNetworkOrDiagram && display.prefersDiagram
-    return display.isZoomed ? [.costs] : showsDiagram ? [.messages] : []
+    display.isZoomed ? [.costs] : display.isBigMode ? [] : [.messages]
   }
 
   mutating func handleEscape(_ context: inout ActionContext) -> Bool {

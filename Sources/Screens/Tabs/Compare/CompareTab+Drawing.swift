@@ -89,7 +89,7 @@ struct CompareDrawing: Drawing {
       ellipsis: glyphs.ellipsis)
     let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
     let diagram: MessageDiagram =
-      sharedSequence.flatMap(drawing.diagram(of:)) ?? drawing.shownDiagram
+      sharedSequence.flatMap(drawing.diagram(of:)) ?? drawing.shownPart
     let diagramTitle: String = formatter.title(of: diagram.depictedPart)
 
     scene.putLines(

@@ -12,6 +12,8 @@ struct DiagramLayout {
   /// The number of rows between the timelines of two replicas; clients are one row apart.
   let rowSpacing: Int
   private let clientCount, firstClientRow, firstReplicaRow: Int
+  /// The distances of the columns' borders from the left edge; empty if the columns are equal.
+  private var edges: [Int] = []
 
   /// Places the replicas below `clientRows` clients, however many the diagram has.
   init(
@@ -28,10 +30,14 @@ struct DiagramLayout {
     // If the name column is wide enough, leave one extra row at the bottom for the last replica's
     // phase label.
     let spacedRows: Int = body.rows - lastClientRow - (nameWidth > 6 ? 2 : 1)
-    rowSpacing = min(max(spacedRows / max(replicaCount - (clientRows == 0 ? 1 : 0), 1), 1), 8)
-    firstReplicaRow = clientRows == 0 ? 0 : min(lastClientRow + rowSpacing, body.rows)
+    let spacing: Int = min(max(spacedRows / max(replicaCount - (clientRows == 0 ? 1 : 0), 1), 1), 8)
+    // Two rows for each replica matter more than the gap below the clients.
+    let isTight: Bool =
+      spacing == 1 && nameWidth > 7 && body.rows > 2 * replicaCount + lastClientRow
+    rowSpacing = isTight ? 2 : spacing
+    firstReplicaRow = clientRows == 0 ? 0 : min(lastClientRow + spacing, body.rows)
     clientCount = min(clients.count, firstReplicaRow)
-    firstClientRow = max(lastClientRow + 1 - clientCount, 0)
+    firstClientRow = isTight ? 0 : max(lastClientRow + 1 - clientCount, 0)
     var replicas: [Principal] = Array(
       diagram.nodes.dropFirst(clients.count).prefix(body.rows - firstReplicaRow))
     if !replicas.isEmpty, !replicas.contains(.replica(selected)) {
@@ -40,8 +46,38 @@ struct DiagramLayout {
     nodes = clients.prefix(clientCount) + replicas
   }
 
+  var hasRoomForHeadings: Bool { !edges.isEmpty }
+
+  /// Gives each column its least width, and the rest to the narrowest that can grow; if they do not fit, all stay equal.
+  mutating func divide(into columns: [(width: Int, grows: Bool)]) {
+    var widths: [Int] = columns.map(\.width)
+    let (spare, growing): (Int, [Int]) = (
+      plotRegion.columns - widths.reduce(0, +), columns.indices.filter { columns[$0].grows }
+    )
+    guard spare >= 0, !growing.isEmpty else { return }
+    for _ in 0..<spare { widths[growing.min { widths[$0] < widths[$1] } ?? 0] += 1 }
+    edges = widths.reduce(into: [0]) { $0.append($0[$0.count - 1] + $1) }
+  }
+
+  func startOfHeading(_ index: Int, width: Int) -> Int {
+    plotRegion.x + (edges[index] + edges[index + 1] - width) / 2
+  }
+
   func x(_ position: Double) -> Int {
-    plotRegion.x + Int((position * Double(max(plotRegion.columns - 1, 0))).rounded())
+    let last: Int = max(plotRegion.columns - 1, 0)
+    guard hasRoomForHeadings else { return plotRegion.x + Int((position * Double(last)).rounded()) }
+    let place: Double = position * Double(edges.count - 1)
+    let index: Int = min(Int(place), edges.count - 2)
+    let offset: Double = (place - Double(index)) * Double(edges[index + 1] - edges[index])
+    return plotRegion.x + min(edges[index] + Int(offset.rounded()), last)
+  }
+
+  /// Returns the rows beside a node's line that its label may take.
+  func labelRegion(_ node: Principal) -> Region {
+    let rows: Int = if case .client = node { 1 } else { rowSpacing }
+    return namesRegion.inset(top: (y(node) ?? namesRegion.endY) - namesRegion.y, right: 1).split(
+      top: rows
+    ).top
   }
 
   func y(_ node: Principal) -> Int? {

@@ -1,5 +1,7 @@
 internal import Evidence
+internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 enum DiagramAction: TabAction {
@@ -14,9 +16,12 @@ enum DiagramAction: TabAction {
       let drawing: DiagramDrawing = DiagramDrawing(
         scene: context.scene, selectedSubject: tab.selectedSubject)
       let diagramCatalogue: DiagramIndex = drawing.diagramCatalogue
+      // From the diagram of a whole request, the first move back goes to its current part.
+      let part: MessageDiagram.Subject = drawing.shownPart.depictedPart
+      let isWhole: Bool = drawing.shownDiagram.depictedPart != part
       let newIndex: Int =
-        (diagramCatalogue.diagramSubjects.firstIndex(of: drawing.shownDiagram.depictedPart) ?? 0)
-        + distance
+        (diagramCatalogue.diagramSubjects.firstIndex(of: part) ?? 0)
+        + (isWhole && distance < 0 ? 0 : distance)
       if diagramCatalogue.diagramSubjects.indices.contains(newIndex) {
         tab.selectedSubject = diagramCatalogue.diagramSubjects[newIndex]
         context.cursor.sequence = tab.selectedSubject?.sequence
@@ -31,11 +36,13 @@ enum DiagramAction: TabAction {
 }
 
 extension DiagramDrawing {
-  var diagramCatalogue: DiagramIndex {
+  var diagramCatalogue: DiagramIndex { DiagramIndex(log, in: world) }
+
+  var log: MessageDiagramLog {
     // The cached message log may be out of date, so update a copy of it.
     var log: MessageDiagramLog = scene.historyCache.messages
     log.update(from: history)
-    return DiagramIndex(log, in: world)
+    return log
   }
 
   /// Returns the message diagram for sequence number `n`, in the latest view that used `n`; nil if
@@ -48,7 +55,20 @@ extension DiagramDrawing {
       }
   }
 
+  /// The whole way of the followed request, unless the user or a lesson has chosen one part.
   var shownDiagram: MessageDiagram {
+    let pointed: LessonHighlights = scene.pointedItems
+    guard selectedSubject == nil, pointed.isEmpty || scene.lessonDisplay.tabSelection != .diagram
+    else { return shownPart }
+    let log: MessageDiagramLog = log
+    let request: RequestName? =
+      scene.cursor.sequence.map { log.request(at: $0, step: history.step) }
+      ?? log.followedRequest(at: history.step, scene.diagramFocus, under: world.configuration)
+    return request.flatMap { log.wholeDiagram(of: $0, in: world) } ?? shownPart
+  }
+
+  /// The diagram of one sequence number in one view, or of one view change.
+  var shownPart: MessageDiagram {
     let catalogue: DiagramIndex = diagramCatalogue
     let subjectToShow: MessageDiagram.Subject? =
       catalogue.diagramSubjects.first { $0 == selectedSubject } ?? focusedSubject(in: catalogue)
@@ -82,5 +102,11 @@ extension DiagramDrawing {
       catalogue.diagram(of: $0, in: world).arrows.contains(where: items.includes)
     }
       ?? items.sequences.first.flatMap { n in catalogue.diagramSubjects.last { $0.sequence == n } }
+  }
+}
+
+extension Scene {
+  var diagramFocus: MessageDiagramLog.Focus {
+    (chosenSequence ?? world.sequenceInViolation, isFocusUnsettled ? focusedSequence : nil)
   }
 }

@@ -16,38 +16,27 @@ struct DiagramDrawing: Drawing {
 
   func screenPart(_ name: String, _ region: Region) -> ScreenPart {
     let (caption, area): (Region, Region) = region.inset(horizontally: 1).split(bottom: 1)
-    func makeLayout(_ diagram: MessageDiagram) -> DiagramLayout {
+    func fittedDiagram() -> (MessageDiagram, DiagramLayout) {
+      let diagram: MessageDiagram = shownDiagram
       let isShortOfRows: Bool = 2 * (clientRowCount(diagram) + scene.totalReplicaCount) >= area.rows
-      return DiagramLayout(
-        area, diagram, clientRows: clientRowCount(diagram),
-        nameWidth: area.columns < 70 ? 7 : isShortOfRows ? 21 : 17,
-        selected: scene.replica
-      )
+      return fitted(
+        diagram, in: area, clientRows: clientRowCount(diagram),
+        nameWidth: area.columns < 70 ? 7 : isShortOfRows ? 21 : 17)
     }
     return ScreenPart(
       name, region,
       hitTest: { position in
-        let diagram: MessageDiagram = shownDiagram
-        let layout: DiagramLayout = makeLayout(diagram)
-        let arrow: MessageDiagram.Arrow? = diagram.arrows.last {
-          $0.status.isPending
-            && arrowheadPosition(of: $0, diagram, layout).map {
-              $0.y == position.y && abs($0.x - position.x) <= 1
-            } == true
-        }
-        if let arrow { return .message(arrow.id) }
-        return world.machines.first { layout.y(.replica($0)) == position.y }.map(
-          ClickTarget.replica)
+        let (diagram, layout): (MessageDiagram, DiagramLayout) = fittedDiagram()
+        return target(at: position, diagram, layout)
       }
     ) { buffer in
-      let diagram: MessageDiagram = shownDiagram
-      let layout: DiagramLayout = makeLayout(diagram)
+      let (diagram, layout): (MessageDiagram, DiagramLayout) = fittedDiagram()
       drawDiagram(&buffer, diagram, layout)
       // The Diagram tab also shows the request's cost, such as its message count. The cost goes in
       // the bottom row if that row is free, and otherwise in the caption.
       let plot: Region = layout.plotRegion
       let lastTimelineY: Int = layout.nodes.compactMap(layout.y).max() ?? plot.y
-      let costTexts: [String] = scene.tab == .diagram ? requestCostSummaries(diagram) : []
+      let costTexts: [String] = requestCostSummaries(diagram)
       let costStyle: Style = Style.label.highlighted(if: scene.highlights.includes(.cluster(.cost)))
       let hasFreeRow: Bool = lastTimelineY < plot.endY - 1
       if hasFreeRow, !costTexts.isEmpty {
@@ -77,42 +66,47 @@ struct DiagramDrawing: Drawing {
         nil
       }
     }.uniqued()
-    guard let request = requests.first else { return [] }
-    var log: MessageDiagramLog = scene.historyCache.messages
-    log.update(from: history)
+    let own: RequestName? = requests.first {
+      diagram.depictedPart == .wholeRequest($0.client, $0.timestamp)
+    }
+    guard let request = own ?? requests.first else { return [] }
     guard let cost = log.cost(of: request), cost.isAccepted else { return [] }
     return cost.summaries.map { requests.count > 1 ? "\(request): \($0)" : $0 }
   }
 
   func drawDiagram(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
-    guard layout.plotRegion.columns > diagram.columns.count else { return }
-    let n: SequenceNumber? = if case .sequence(let n, _) = diagram.depictedPart { n } else { nil }
+    guard layout.plotRegion.columns > min(diagram.columns.count, 8) else { return }
+    let n: SequenceNumber? =
+      if case .wholeRequest = diagram.depictedPart, !world.clusterView.isChanging {
+        scene.focusedSequence
+      } else {
+        diagram.depictedPart.sequence
+      }
     for node in layout.nodes {
-      guard let y = layout.y(node) else { continue }
-      let area: Region = layout.namesRegion.inset(top: y - layout.namesRegion.y, right: 1).split(
-        top: layout.rowSpacing
-      ).top
-      var lineGlyph: Unicode.Scalar = glyphs.lightLines.horizontal
+      let area: Region = layout.labelRegion(node)
       if case .replica(let id) = node {
-        if world.isCrashed(id) { lineGlyph = glyphs.dashedHorizontal }
         scene.putLines(&buffer, replicaLabel(id, n, area.size), in: area)
       } else {
+        let name: Span = Span("\(node)", Style(.client, .bold))
         scene.putLines(
-          &buffer,
-          [
-            [
-              Span("\(node)", Style(.client, .bold)).highlighted(
-                if: scene.highlights.includes(node: node))
-            ]
-          ], in: area)
+          &buffer, [[name.highlighted(if: scene.highlights.includes(node: node))]], in: area)
       }
-      buffer.drawHorizontalLine(
-        at: Position(x: layout.plotRegion.x, y: area.y), length: layout.plotRegion.columns,
-        glyph: lineGlyph,
-        style: Style(.frame))
     }
-    if layout.headingRegion.rows > 0 { drawHeadings(&buffer, diagram, layout) }
-    drawArrows(&buffer, diagram, layout)
+    drawPlot(&buffer, diagram, layout)
+  }
+
+  /// Returns the message in flight whose tip is at a position, or else the replica of that row.
+  func target(at position: Position, _ diagram: MessageDiagram, _ layout: DiagramLayout)
+    -> ClickTarget?
+  {
+    let arrow: MessageDiagram.Arrow? = diagram.arrows.last {
+      $0.status.isPending
+        && arrowheadPosition(of: $0, diagram, layout).map {
+          $0.y == position.y && abs($0.x - position.x) <= 1
+        } == true
+    }
+    if let arrow { return .message(arrow.id) }
+    return world.machines.first { layout.y(.replica($0)) == position.y }.map(ClickTarget.replica)
   }
 
   /// Returns the label beside a replica's timeline: its name and, if there is space, its status.
@@ -146,55 +140,12 @@ struct DiagramDrawing: Drawing {
       } ?? [phaseLabel])
   }
 
-  private func drawHeadings(
-    _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout
-  ) {
-    let names: [String] = formatter.headings(of: diagram)
-    let highlightedColumns: [Int] = diagram.arrows.filter(scene.highlights.includes).compactMap {
-      diagram.column(of: $0.message)
-    }
-    // If the diagram shows conflicting requests, each request has its own colour, so leave the
-    // headings uncoloured.
-    var headings: [(position: Double, span: Span)] = diagram.columns.enumerated().map {
-      index, kind in
-      let horizontalRange: ClosedRange<Double> = diagram.span(ofColumn: index)
-      return (
-        (horizontalRange.lowerBound + horizontalRange.upperBound) / 2,
-        Span(names[index], Style(diagram.digests.count > 1 ? .plain : Role(kind), .bold))
-          .highlighted(if: highlightedColumns.contains(index))
-      )
-    }
-    if display.diagramAxis == .time {
-      let durationMicroseconds: Int =
-        diagram.timeRange.upperBound.microseconds - diagram.timeRange.lowerBound.microseconds
-      headings = (0...4).map { quarter in
-        (
-          Double(quarter) / 4,
-          Span(
-            "\((diagram.timeRange.lowerBound + Duration(microseconds: durationMicroseconds * quarter / 4)).roundedSecondsText) s",
-            .label)
-        )
-      }
-    } else if let lastArrow = diagram.arrows.last(where: scene.pointedItems.includes)
-      ?? diagram.arrows.last,
-      let index = diagram.column(of: lastArrow.message),
-      headings.reduce(0, { $0 + $1.span.columns + 1 }) > layout.plotRegion.columns
-    {
-      // The phase headings do not all fit. Show only the latest phase's heading, because a partial
-      // list could be mistaken for the full one.
-      headings = [headings[index]]
-    }
-    var labelPlacer: LabelPlacer = LabelPlacer(layout.headingRegion, obstacles: [])
-    for (position, span) in headings {
-      let cell: Position = Position(x: layout.x(position), y: layout.headingRegion.y)
-      if let labelRegion = labelPlacer.reserve(width: span.columns, over: cell, leftFraction: 0.5) {
-        buffer.put([span], at: labelRegion.origin)
-      }
-    }
-  }
-
   /// Returns the diagram's title, followed by as much of its legend as fits in `width`.
-  private func diagramCaption(_ diagram: MessageDiagram, _ layout: DiagramLayout, width: Int)
+  ///
+  /// With `prefersLegend`, the title comes last and the legend is terse.
+  func diagramCaption(
+    _ diagram: MessageDiagram, _ layout: DiagramLayout, width: Int, prefersLegend: Bool = false
+  )
     -> [Span]
   {
     var captionParts: [[Span]] = [[Span(formatter.title(of: diagram), .plain.bold)]]
@@ -203,7 +154,13 @@ struct DiagramDrawing: Drawing {
         Span("no message about it in the last few hundred steps", Style(.notice))
       ])
     }
-    if diagram.digests.count > 1 {
+    if let forged = diagram.digests.first(where: world.forgedDigests.contains) {
+      captionParts.append([scene.colouredLetter(forged), Span(" is forged", .fault)])
+    } else if diagram.digests.count > 1, prefersLegend {
+      captionParts.append([
+        Span("dashed = ", .muted), scene.colouredLetter(diagram.digests[1], padded: false),
+      ])
+    } else if diagram.digests.count > 1 {
       captionParts.append([
         Span("conflict: ", .fault), scene.colouredLetter(diagram.digests[0]), " against ",
         scene.colouredLetter(diagram.digests[1]), " (dashed)",
@@ -224,8 +181,22 @@ struct DiagramDrawing: Drawing {
     where diagram.arrows.contains(where: { $0.status.category == status }) {
       captionParts.append([
         Span(text(scene.glyph(of: status)), scene.style(of: status, .plain)),
-        Span(" = \(word) message", .muted),
+        Span(" = \(word)\(prefersLegend ? "" : " message")", .muted),
       ])
+    }
+    if diagram.arrows.contains(where: \.followsTimeout) {
+      captionParts.append([
+        Span(Self.timeoutMark, Style(.notice, .bold)), Span(" = timeout", .muted),
+      ])
+    }
+    let folded: [String] = formatter.foldedHeadings(of: diagram)
+    if !folded.isEmpty {
+      let used: Int = captionParts.dropFirst(prefersLegend ? 1 : 0).reduce(4) {
+        $0 + $1.columns + 3
+      }
+      let meaning: String = firstFitting(
+        width - used, [folded.joined(separator: ", "), "folded rounds", "folded"])
+      captionParts.append([Span(text(glyphs.ellipsis)), Span(" = " + meaning, .muted)])
     }
     if diagram.arrows.contains(where: { $0.status.category == .inFlight }) {
       captionParts.append([
@@ -249,10 +220,11 @@ struct DiagramDrawing: Drawing {
     }
     if display.diagramAxis == .time {
       let kinds: [Message.Kind] =
-        diagram.columns + (diagram.hasRepliesInCommitColumn ? [.reply] : [])
+        diagram.columns.compactMap(\.kind) + (diagram.hasRepliesInCommitColumn ? [.reply] : [])
       captionParts.append(
         kinds.uniqued().map { Span($0.rawValue.lowercased() + " ", Style(Role($0))) })
     }
+    if prefersLegend { captionParts.append(captionParts.removeFirst()) }
     return firstFitting(
       width,
       (1...captionParts.count).reversed().map {
@@ -265,9 +237,13 @@ struct DiagramDrawing: Drawing {
   /// phase.
   func lines(of diagram: MessageDiagram) -> [String] {
     var lines: [String] = [formatter.title(of: diagram)]
-    for (index, kind) in diagram.columns.enumerated() {
+    for (index, column) in diagram.columns.enumerated() {
+      if case .wait = column.content {
+        lines.append("a wait of " + formatter.heading(of: column.content))
+      }
+      guard let kind = column.kind else { continue }
       let arrows: [MessageDiagram.Arrow] = diagram.arrows.filter {
-        diagram.column(of: $0.message) == index
+        diagram.column(of: $0) == index
       }
       if arrows.isEmpty { lines.append("\(kind.rawValue): none yet") }
       for kind in arrows.map(\.message.kind).uniqued() {
@@ -290,7 +266,7 @@ struct DiagramDrawing: Drawing {
         Self.statusesWithSymbols.first { $0.mark == arrow.status.category }?.word
         ?? (arrow.status.hasArrived ? "arrived" : "in flight")
       let requestLabel: String =
-        diagram.digestIfDisputed(of: arrow).map { " " + scene.requestLabel($0) } ?? ""
+        diagram.digestIfDisputed(of: arrow).map { " " + formatter.markedName(of: $0) } ?? ""
       return "\(requestLabel)\(arrow.message.replySuffix) to \(arrow.to) \(status)"
     }
     return "\(first.message.kind.rawValue) from \(first.from):"

@@ -11,6 +11,9 @@ extension DiagramDrawing {
     (.lost, "lost"), (.rejected, "rejected"), (.held, "held"),
   ]
 
+  /// Marks the start of the messages that a node sends when its timer expires.
+  static let timeoutMark: String = "T"
+
   /// Whether the diagram hides the votes that the selected replica neither sends nor receives.
   ///
   /// In a large cluster, drawing every vote would fill the diagram with arrows.
@@ -40,14 +43,22 @@ extension DiagramDrawing {
 
   /// Returns the fraction of an arrow to draw, with a minimum so that a message just sent is
   /// visible.
-  private func drawnFraction(of arrow: MessageDiagram.Arrow) -> Double {
-    max(arrow.drawnFraction(at: scene.now), 0.15)
+  private func drawnFraction(of arrow: MessageDiagram.Arrow, in diagram: MessageDiagram) -> Double {
+    let fraction: Double = arrow.drawnFraction(at: scene.now)
+    guard display.diagramAxis == .phases, arrow.arrivalTime != nil, fraction < 1 else {
+      return max(fraction, 0.15)
+    }
+    // A letter halfway along its arrow would seem to be meant for another replica.
+    let hasLetter: Bool =
+      diagram.digestIfDisputed(of: arrow) != nil && arrow.message.proposedBatch != nil
+    let start: Double = hasLetter ? 0.85 : 0.45
+    return start + (0.95 - start) * fraction
   }
 
   func arrowheadPosition(
     of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) -> Position? {
-    segment(of: arrow, diagram, layout)?.cell(at: drawnFraction(of: arrow))
+    segment(of: arrow, diagram, layout)?.cell(at: drawnFraction(of: arrow, in: diagram))
   }
 
   func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
@@ -65,7 +76,8 @@ extension DiagramDrawing {
       guard let segment = segment(of: arrow, diagram, layout) else { continue }
       let conflictingDigest: Digest? = diagram.digestIfDisputed(of: arrow)
       let (status, extent): (DeliveryStatus.Category, Double) = (
-        arrow.status.category, drawnFraction(of: arrow)
+        arrow.arrivalTime ?? .start > scene.now ? .inFlight : arrow.status.category,
+        drawnFraction(of: arrow, in: diagram)
       )
       let arrowStyle: Style =
         conflictingDigest.map { Style(scene.requestColour(of: $0)) } ?? scene.style(arrow.message)
@@ -75,6 +87,9 @@ extension DiagramDrawing {
         segment, part: 0...extent, pattern, style: status == .rejected ? .fault : arrowStyle,
         isASCII: glyphs.isASCII)
       symbols.append((1, segment.start, Span(text(glyphs.received), arrowStyle)))
+      if arrow.followsTimeout {
+        symbols.append((3, segment.start, Span(Self.timeoutMark, Style(.notice, .bold))))
+      }
       if case .reply(let reply) = arrow.message, reply.isDigest {
         symbols.append((3, segment.start, Span(Scene.digestReplyMark, arrowStyle.bold)))
       }

@@ -12,7 +12,7 @@ struct DiagramTab: TabDefinition {
 
   static let title: String = "Diagram"
   static let shortDescription: String =
-    "the messages of one request or view change, with time running to the right"
+    "a request's messages, through any view change, with time running to the right"
 
   static let keys: [KeyBinding] = [
     keyBinding(

@@ -146,7 +146,7 @@ struct NetworkDrawing: Drawing {
     var shortcuts: [(Action, String)] =
       scene.tab != .network
       ? display.fitsNetworkAndDiagram || scene.tab != .cluster
-        ? [] : [(.onTab(ClusterAction.swapNetworkAndDiagram), "diagram")]
+        ? [] : [(.onTab(ClusterAction.swapDiagram), "diagram")]
       : (captionTexts.isEmpty ? [] : [(.nextPane, "next replica")]) + [
         (.down, "select a message"), (.onTab(NetworkAction.moveLinkSelection(1)), "select a link"),
       ]

@@ -17,7 +17,7 @@ import Testing
     }
     let diagram = driver.model.shownDiagram
     #expect(
-      diagram.columns.map { kind in diagram.arrows.count { $0.message.kind == kind } } == [
+      diagram.columns.map { column in diagram.arrows.count { $0.message.kind == column.kind } } == [
         1, 3, 9, 12, 4,
       ])
     #expect(driver.words(of: "page").hasPrefix("request pre-prepare prepare commit reply"))

@@ -1,5 +1,4 @@
 internal import PBFT
-package import Simulation
 
 extension TraceEvent.Kind {
   /// Returns whether this event retransmits a protocol message, either on the resend timer or in

@@ -1,0 +1,174 @@
+internal import Evidence
+internal import Language
+package import PBFT
+package import Simulation
+
+/// Sums up a round in one sentence, with its exceptions.
+///
+/// This is a class so that unoptimised closures do not copy the simulation.
+package final class RoundFormatter {
+  /// The order in which clauses are left out of a sentence that is too long.
+  private enum Importance: Comparable { case otherEvent, exception, viewChange, main }
+  private typealias Clause = (text: String, importance: Importance)
+
+  let summary: RoundSummary
+  let world: World
+  let formatter: EventFormatter
+
+  /// `world` is the state at the round's last step.
+  package init(_ round: Round, in world: World) {
+    (summary, self.world) = (RoundSummary(round, in: world), world)
+    formatter = EventFormatter(world, usesRoundedTimes: true)
+  }
+
+  /// The versions of the sentence, longest first.
+  package var sentences: [String] {
+    let round: Round = summary.round
+    return sentences(
+      startingWith: round.foldedCount > 1
+        ? "\(round.foldedCount) rounds later, " : round.wait.map { "after \($0.roughText), " } ?? ""
+    )
+  }
+
+  /// Returns the versions of the sentence for a round that lies in the past.
+  package func sentences(at time: Instant) -> [String] {
+    sentences(startingWith: "at \(formatter.secondsText(time)): ")
+  }
+
+  private func sentences(startingWith start: String) -> [String] {
+    var clauses: [Clause] =
+      (summary.round.kind == .failedViews ? failedViewClauses : eventClauses)
+      + summary.affectedMessages.map { (clause($0), .exception) }
+      + summary.exceptions.map { (clause($0.state, at: $0.nodes), .exception) } + earlierClauses
+    var versions: [String] = []
+    while let index = clauses.indices.reversed().min(by: {
+      clauses[$0].importance < clauses[$1].importance
+    }) {
+      if clauses.count <= 5 {
+        versions.append(world.asSentence(start + clauses.map(\.text).joined(separator: "; ")))
+      }
+      clauses.remove(at: index)
+    }
+    return versions
+  }
+
+  private var eventClauses: [Clause] {
+    var clauses: [Clause] = []
+    var previous: (nodes: [Principal], phrases: [String]) = ([], [])
+    let groups: [RoundSummary.Group] =
+      summary.groups.filter { $0.first.roundKind != nil || $0.first.kind == .retransmission }
+      + summary.groups.filter {
+        [.withholding, .rollback].contains($0.first.kind) && $0.first.roundKind == nil
+      }
+    for group in groups where !isFromBeforeWait(group) {
+      let importance: Importance = importance(of: group)
+      if let text = wholeClause(group) {
+        clauses.append((text, importance))
+        previous = ([], [])
+        continue
+      }
+      if previous.nodes == group.nodes, importance == .main, clauses.last?.importance == .main {
+        clauses.removeLast()
+      } else {
+        previous = (group.nodes, [])
+      }
+      previous.phrases += phrases(group)
+      clauses.append(
+        (
+          "\(names(group.nodes)) \(previous.phrases.uniqued().joinedAsList())",
+          importance
+        ))
+    }
+    return clauses
+  }
+
+  private var earlierClauses: [Clause] {
+    let groups: [RoundSummary.Group] = summary.groups.filter { $0.first.kind == .repeatedResend }
+    return (summary.earlierGroups + groups).map { group in
+      let text: String =
+        wholeClause(group) ?? "\(names(group.nodes)) \(phrases(group).joinedAsList())"
+      return ("before that, " + text, importance(of: group))
+    }
+  }
+
+  /// A straggler from before the wait must not follow the words "after 2 s".
+  private func isFromBeforeWait(_ group: RoundSummary.Group) -> Bool {
+    summary.round.wait != nil && group.events.allSatisfy { $0.step < summary.round.opening.step }
+  }
+
+  private func importance(of group: RoundSummary.Group) -> Importance {
+    switch group.first.kind {
+    case _ where group.isMain: .main
+    case .proposal where summary.round.kind == .newView: .main
+    case .timeout, .join, .newView, .command: .viewChange
+    case .rejection, .rollback, .transfer, .retransmission, .result: .exception
+    default: .otherEvent
+    }
+  }
+
+  private var failedViewClauses: [Clause] {
+    let requests: [RoundEvent] = summary.round.events.filter { $0.roundKind == .viewChange }
+    let views: [View] = requests.compactMap(\.view).uniqued().sorted()
+    let startCount: Int = Set(summary.round.events.filter { $0.kind == .newView }.map(\.view)).count
+    let subject: String =
+      views.count == 1
+      ? "\(formatter.label(views[0])) is"
+      : "\(views.count) more \(formatter.terms.view)s, up to \(formatter.label(views[views.count - 1])), are"
+    let starts: String =
+      views.count == 1
+      ? startCount == 0 ? "it does not start" : "it starts"
+      : startCount == 0
+        ? "none starts"
+        : startCount == views.count
+          ? "each of them starts" : "\(startCount) of them start\(startCount == 1 ? "s" : "")"
+    return [
+      ("\(subject) tried, and no correct replica executes a request", .main), (starts, .otherEvent),
+    ]
+  }
+
+  private func clause(_ messages: RoundSummary.AffectedMessages) -> String {
+    let (senders, recipients): ([Principal], [Principal]) = (
+      messages.links.map(\.from).uniqued(), messages.links.map(\.to).uniqued()
+    )
+    let ends: String =
+      (senders.count == 1 ? " from \(senders[0])" : "")
+      + (recipients.count <= 2 ? " to \(recipients.names)" : "")
+    let fate: String =
+      switch messages.fate {
+      case .lost: "lost"
+      case .held: "held back"
+      case .delayed: "delayed"
+      }
+    return messages.links.count == 1
+      ? "one \(messages.kind.rawValue)\(ends) is \(fate)"
+      : "\(messages.links.count) \(messages.kind.pluralName)\(ends) are \(fate)"
+  }
+
+  private func clause(_ state: RoundSummary.Exception, at nodes: [Principal]) -> String {
+    let opening: RoundEvent = summary.round.opening
+    return switch state {
+    case .holds(let digest): "\(nodes.with("hold")) \(names([digest]))"
+    case .lacksProposal:
+      "\(nodes.with("have", "has")) no proposal for \(opening.sequence?.label ?? "it")"
+    case .lacks(let phase):
+      "\(nodes.with("have", "has")) not \(phase.name) \(names([opening.digest].compactMap(\.self)))"
+    case .crashedPrimary(let view):
+      "\(nodes.names), the \(formatter.terms.primary) of \(formatter.label(view)), has crashed"
+    case .falseReply(let result): "\(nodes.with("send")) the false result \(quoted(result))"
+    case .falseVote(let kind): "\(nodes.with("name")) another request in a \(kind.rawValue)"
+    case .staysIn(let view): "\(nodes.with("are", "is")) still in \(formatter.label(view))"
+    }
+  }
+
+  func names(_ nodes: [Principal]) -> String {
+    (nodes.count > 3 && nodes == world.machines.map(Principal.replica) ? "all " : "") + nodes.names
+  }
+
+  func names(_ digests: [Digest]) -> String {
+    guard digests.count <= 3 else {
+      return "\(digests.count) \(world.settings.batchSize > 1 ? "batches" : "requests")"
+    }
+    return digests.map { $0 == Batch.null.digest ? "a null request" : formatter.phrase(for: $0) }
+      .joinedAsList()
+  }
+}

@@ -1,0 +1,51 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The answer to a question as stops: the question, its rounds, and the outcome.
+struct PlayedAnswer: Sendable {
+  static let maxStopCount: Int = 14
+
+  let outcome: ShownOutcome
+  let stops: [ShownRound]
+  /// The index of the stop that was visited last.
+  var index: Int = 0
+  private let branchID: Int
+
+  /// Finds the stops for the outcome that the model has reached.
+  init(_ outcome: ShownOutcome, in model: Model) {
+    let history: History = model.history
+    let start: Int = model.startOfAnswer(askedAt: outcome.questionStep)
+    let rounds: [Round] = history.rounds(since: start).folded(
+      to: Self.maxStopCount - 2, under: history.world.configuration)
+    let events: [String] =
+      start == 0 ? [] : Narrator(history.world(at: start)).sentences(history.traceEvents(of: start))
+    let words: String = model.currentQuestion?.words.escapingControlCharacters ?? ""
+    let question: [String] =
+      words.isEmpty ? events + ["What happens next?"] : ["What if: \(words)?"]
+    stops =
+      [ShownRound(step: start, sentences: question)] + rounds.map { ShownRound($0, in: history) }
+      + [model.shownRound ?? ShownRound(step: history.step, sentences: [outcome.paragraphs[0]])]
+    (self.outcome, branchID) = (outcome, history.branches[history.branch].id)
+  }
+
+  var progressLabel: String { "\(index + 1)/\(stops.count)" }
+
+  /// Whether the user is still between the question and its outcome.
+  func includesPosition(of history: History) -> Bool {
+    branchID == history.branches[history.branch].id
+      && (stops[0].step...stops[stops.count - 1].step).contains(history.step)
+  }
+
+  /// Returns the index of the next (1) or previous (-1) stop, also from a step between two stops.
+  func neighbour(_ direction: Int, of step: Int) -> Int? {
+    if stops[index].step == step {
+      return stops.indices.contains(index + direction) ? index + direction : nil
+    }
+    return direction > 0
+      ? stops.firstIndex { $0.step > step } ?? stops.count - 1
+      : stops.lastIndex { $0.step < step } ?? 0
+  }
+}

@@ -1,0 +1,60 @@
+internal import Explanations
+internal import PBFT
+internal import Simulation
+
+/// The sentence that stands in for the last event's after a move by rounds.
+struct ShownRound: Sendable {
+  let step: Int
+  /// The versions of the sentence, longest first.
+  let sentences: [String]
+  /// The sequence number that the screen follows.
+  var sequence: SequenceNumber?
+  /// The time from which the round's messages travel.
+  var start: Instant?
+}
+
+extension ShownRound {
+  init(_ round: Round, in history: History) {
+    let world: World = history.world(at: round.lastStep)
+    let start: Int =
+      round.opening.source.time.microseconds - world.configuration.shortestWait.microseconds
+    self.init(
+      step: round.lastStep, sentences: RoundFormatter(round, in: world).sentences,
+      sequence: round.sequence, start: Instant(microseconds: max(start, 0)))
+  }
+
+  /// Describes the last round after `first`, at the end of a run that may have gone on for longer.
+  init?(lastSince first: Int, in history: History) {
+    guard let round = history.rounds(since: first).last else { return nil }
+    let time: Instant = round.events[round.events.count - 1].source.time
+    let isRecent: Bool = history.world.now <= time + history.world.configuration.shortestWait
+    let words: RoundFormatter = RoundFormatter(round, in: history.world(at: round.lastStep))
+    self.init(step: history.step, sentences: isRecent ? words.sentences : words.sentences(at: time))
+  }
+}
+
+extension SharedState {
+  var shownRound: ShownRound? {
+    guard let (round, branchID) = playback.shownRound, round.step == history.step,
+      branchID == history.branches[history.branch].id
+    else { return nil }
+    return round
+  }
+}
+
+extension Model {
+  /// Shows the round that ends at the current step, to which the user has moved from `step`.
+  mutating func showCurrentRound(comingFrom step: Int) {
+    guard history.step > 0, let round = history.round(after: history.step - 1),
+      round.lastStep == history.step
+    else { return }
+    show(ShownRound(round, in: history), comingFrom: step)
+  }
+
+  /// Shows a round's sentence, and after a move forwards lets its messages travel.
+  mutating func show(_ round: ShownRound, comingFrom step: Int) {
+    playback.shownRound = (round, history.branches[history.branch].id)
+    guard step < history.step, preferences.showsAnimations, let start = round.start else { return }
+    animate(StepAnimation(overRoundFrom: history.world(at: step), notBefore: start))
+  }
+}

@@ -1,0 +1,45 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Scenarios
+package import Simulation
+
+/// One stop of the answer to a question of the session, for a web page.
+package struct AnswerStopSummary: Sendable {
+  package let question: String
+  /// The stop's index within its answer, and the number of stops there.
+  package let place: (index: Int, count: Int)
+  package let moment: Moment
+  package let text: String
+  /// The picture of two quorums, which only the outcome can have.
+  package let quorums: TabSummary?
+  fileprivate let round: ShownRound
+}
+
+extension Model {
+  /// Runs a question of the session, counted from 1, to its outcome and returns the stops.
+  package mutating func answerStops(ofQuestion number: Int) -> [AnswerStopSummary] {
+    let words: String = history.recordedQuestions[number - 1].question.words
+    playAnswer(toQuestion: number)
+    guard let answer = teachingAids.answer.take() else { return [] }
+    (playback.shownRound, notice) = (nil, nil)
+    history.seek(answer.stops[answer.stops.count - 1].step)
+    let quorums: TabSummary? = answer.outcome.overlap.map {
+      OverlapDrawing(scene: Scene(self), overlap: $0).summary
+    }
+    return answer.stops.enumerated().map { index, stop in
+      let isLast: Bool = index == answer.stops.count - 1
+      return AnswerStopSummary(
+        question: words, place: (index, answer.stops.count),
+        moment: Moment(branch: history.branch, step: stop.step),
+        text: isLast ? answer.outcome.paragraphs.joined(separator: " ") : stop.sentences[0],
+        quorums: isLast ? quorums : nil, round: stop)
+    }
+  }
+
+  /// Lets the summaries show the whole cluster, and at the stop's step its sequence number.
+  package mutating func useDisplaySettings(of stop: AnswerStopSummary) {
+    teachingAids.exportedLessonDisplay = LessonDisplaySettings()
+    playback.shownRound = (stop.round, history.branches[history.branch].id)
+  }
+}

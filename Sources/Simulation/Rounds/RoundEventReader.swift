@@ -1,0 +1,180 @@
+internal import PBFT
+
+/// Finds the ``RoundEvent``s in the trace, and leaves out what a node merely repeats.
+struct RoundEventReader {
+  private struct Key: Hashable {
+    let kind: RoundEvent.Kind
+    let node: Principal?
+    var view: View?
+    var sequence: SequenceNumber?
+    var digest: Digest?
+    var request: RequestName?
+    var messageKind: Message.Kind?
+  }
+
+  private var seen: Set<Key> = []
+  private var resentMessageIDs: Set<Int> = []
+  /// How often each client has resent its current request since the last command.
+  private var resendCounts: [Principal: Int] = [:]
+  /// The requests of which no copy has reached a replica, running or crashed.
+  private var newRequests: Set<RequestName> = []
+
+  init(_ world: World) {
+    for client in world.clients { resendCounts[.client(client.id)] = 1 }
+  }
+
+  /// Returns the events of the step that has led to `world`.
+  mutating func events(in trace: [TraceEvent], _ world: World) -> [RoundEvent] {
+    guard let trigger = trace.first else { return [] }
+    let isSilent: Bool = !trace.contains { if case .send = $0.kind { true } else { false } }
+    var events: [RoundEvent] = []
+    for source in trace {
+      if case .observed(let node, let observation) = source.kind.unwrappingTwin {
+        // What a Byzantine replica does only in its own log moves nothing on.
+        if isSilent, case .replica(let id) = node, world.isFaulty(id) { continue }
+        if let event = event(observation, at: node, source, trace, world) { events.append(event) }
+      } else if let event = messageEvent(source, trace, world), isNew(event) {
+        events.append(event)
+      }
+    }
+    if let event = triggerEvent(in: trace, before: events) { events.insert(event, at: 0) }
+    switch trigger.kind {
+    case .command(.deliver): return events
+    case .command(.fire) where !events.isEmpty: return events
+    case .command(.request) where !events.isEmpty: return events
+    case .command:
+      resendCounts = [:]
+      return [RoundEvent(.command, at: nil, trigger, in: trace)] + events
+    default: return events
+    }
+  }
+
+  private mutating func isNew(_ event: RoundEvent) -> Bool {
+    seen.insert(
+      Key(
+        kind: event.kind, node: event.node, view: event.view, sequence: event.sequence,
+        digest: event.digest, request: event.request, messageKind: event.message?.kind)
+    ).inserted
+  }
+
+  /// Returns an event for the timer or message that caused a step, if that is worth a mention.
+  private mutating func triggerEvent(in trace: [TraceEvent], before events: [RoundEvent])
+    -> RoundEvent?
+  {
+    for source in trace.prefix(2) {
+      switch source.kind {
+      case .timerFired(let client, .retry):
+        resendCounts[client, default: 0] += 1
+        let isFirst: Bool = resendCounts[client] == 1
+        return RoundEvent(isFirst ? .resend : .repeatedResend, at: client, source, in: trace)
+      case .receive(_, .request(let request), let from, _, _),
+        .drop(_, .request(let request), let from, _, .crashed):
+        guard newRequests.remove(RequestName(request)) != nil, events.isEmpty,
+          resendCounts[from] == nil
+        else { return nil }
+        return RoundEvent(.requestArrival, at: from, source, in: trace)
+      case .receive(let id, _, let from, _, _):
+        guard resentMessageIDs.remove(id) != nil, !events.isEmpty else { return nil }
+        return RoundEvent(.retransmission, at: from, source, in: trace)
+      default: continue
+      }
+    }
+    return nil
+  }
+
+  private mutating func messageEvent(_ source: TraceEvent, _ trace: [TraceEvent], _ world: World)
+    -> RoundEvent?
+  {
+    var event: RoundEvent
+    switch source.kind {
+    case .send(let id, _, _, _, _) where source.kind.isResend(after: trace[0].kind):
+      resentMessageIDs.insert(id)
+      return nil
+    case .send(_, let message, let from, _, _):
+      if message.kind.role(in: world.settings.protocol) == .propose {
+        event = RoundEvent(.proposal, at: from, source, in: trace)
+        (event.sequence, event.digest) = (message.sequence, message.digest)
+      } else if [.doViewChange, .promise, .viewChangeAck].contains(message.kind) {
+        event = RoundEvent(.viewChangeVote, at: from, source, in: trace)
+      } else if case .receive(_, .request(let request), .client, _, _) = trace[0].kind,
+        message.kind == .reply
+          || message.kind == .request && resendCounts[.client(request.client)] ?? 0 < 2
+      {
+        event = RoundEvent(
+          message.kind == .reply ? .repeatedReply : .relay, at: from, source, in: trace)
+        event.request = RequestName(request)
+        return event
+      } else {
+        return nil
+      }
+    case .drop(_, let message, let from, _, .withheld):
+      let role: Message.Kind.Role = message.kind.role(in: world.settings.protocol)
+      guard role != .move, role != .ask else { return nil }
+      event = RoundEvent(.withholding, at: from, source, in: trace)
+      if role == .propose { event.roundKind = .proposal }
+      if message.kind == .newView || message.kind == .startView { event.roundKind = .newView }
+    case .receive(_, _, let from, let to, let result) where result.verdict == .refused:
+      // A correct sender's message is usually rejected only for being late.
+      let isFaulty: Bool =
+        switch from {
+        case .replica(let id): world.isFaulty(id)
+        case .client(let id): world.isFaulty(id)
+        }
+      guard isFaulty || result.rule == .authentic else { return nil }
+      event = RoundEvent(.rejection, at: to, source, in: trace)
+    default: return nil
+    }
+    event.view = event.message?.view
+    return event
+  }
+
+  private mutating func event(
+    _ observation: Observation, at node: Principal, _ source: TraceEvent, _ trace: [TraceEvent],
+    _ world: World
+  ) -> RoundEvent? {
+    func make(
+      _ kind: RoundEvent.Kind, _ n: SequenceNumber? = nil, _ digest: Digest? = nil,
+      view: View? = nil, request: RequestName? = nil
+    ) -> RoundEvent {
+      var event: RoundEvent = RoundEvent(kind, at: node, source, in: trace)
+      (event.view, event.sequence, event.digest, event.request) = (view, n, digest, request)
+      return event
+    }
+    func leads(_ view: View) -> Bool {
+      node == .replica(world.settings(of: view).primary(of: view))
+    }
+    switch (observation, node) {
+    case (.phase(let phase, let view, let n, let digest, _), _):
+      if phase == .prepared { return make(.prepared, n, digest, view: view) }
+      if phase == .committed || phase == .chosen { return make(.committed, n, digest, view: view) }
+      return leads(view) ? nil : make(.acceptance, n, digest, view: view)
+    case (.executedBatch(let n, let digest), _): return make(.executed, n, digest)
+    case (.executedTentatively(let execution), _):
+      return make(.tentativeExecution, execution.sequence, execution.batch.digest)
+    case (.rolledBack(let execution), _):
+      return make(.rollback, execution.sequence, execution.batch.digest)
+    case (.answeredRead(let request, _, _), _): return make(.read, request: RequestName(request))
+    case (.stable(let proof, _, _), _): return make(.checkpoint, proof.sequence)
+    case (.transferred(let n, _), _): return make(.transfer, n)
+    case (.view(let view, true, _), _):
+      // In Multi-Paxos, a follower adopts a ballot with its promise, before the ballot has a leader.
+      if !leads(view), trace.contains(where: { $0.kind.messageWithID?.message.kind == .promise }) {
+        return nil
+      }
+      return make(leads(view) ? .newView : .viewEntry, view: view)
+    case (.view(let view, false, _), _):
+      let hasTimedOut: Bool = trace.contains {
+        $0.kind.unwrappingTwin == .timerFired(node, .viewChange)
+      }
+      return make(hasTimedOut ? .timeout : .join, view: view)
+    case (.epoch(let members), .replica): return make(.epoch, view: View(0, in: members.epoch))
+    case (.accepted(let timestamp, _, _), .client(let id)):
+      return make(.result, request: RequestName(id, timestamp))
+    case (.requested(let request), _):
+      resendCounts[node] = nil
+      newRequests.insert(RequestName(request))
+      return make(.request, request: RequestName(request))
+    default: return nil
+    }
+  }
+}
