@@ -17,5 +17,19 @@ extension ProgramInTerminal {
       try tmux.press("*", "*", "*", "Space")
       try await tmux.waitForText("view 1  primary R1")
     }
+
+    @Test func `shifted arrows move by rounds, and Page Down plays an outcome`() async throws {
+      let tmux = try Tmux()
+      try tmux.runProgram("--no-journal --no-tour")
+      try await tmux.waitForText("Z round")
+      try tmux.press("c", "S-Right", "S-Right", "S-Right")
+      try await tmux.waitForText("R1, R2 and R3 time out and send VIEW-CHANGEs")
+      try tmux.press("S-Left")
+      try await tmux.waitForText("After 1 s, alice has no result")
+      try tmux.press("O")
+      try await tmux.waitForText("Space: play")
+      try tmux.press("PageDown", "PageDown")
+      try await tmux.waitForText("2/10 alice's REQUEST is lost")
+    }
   }
 }

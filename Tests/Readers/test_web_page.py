@@ -9,7 +9,7 @@ from support import AWKWARD, BrowserTest, export, run, sent_copies, trace
 
 # Every arrow in every diagram that the page offers, with the names of the lines at its ends.
 READ_ARROWS = """
-  const select = document.querySelector("select");
+  const select = document.querySelector("figure select");
   const arrows = [];
   for (const option of [...select.options]) {
     select.value = option.value;

@@ -166,6 +166,11 @@ package struct MessageDiagram: Hashable, Sendable {
       ? digests.first { $0 == arrow.message.digest } : nil
   }
 
+  /// Returns whether an arrow may have the colour of its phase, which beside a conflict could be taken for a request's.
+  package func hasPhaseColour(_ arrow: Arrow) -> Bool {
+    digests.count < 2 || arrow.message.requestDigest == nil
+  }
+
   /// Whether the arrow's message proposes or votes for a digest other than `digests[0]`.
   package func isConflicting(_ arrow: Arrow) -> Bool {
     digestIfDisputed(of: arrow).map { $0 != digests[0] } ?? false

@@ -9,6 +9,15 @@ extension EventFormatter {
     if diagram.isReadOnlyRequest, case .request(let client, let timestamp) = diagram.depictedPart {
       return "Read-only request \(timestamp.number) of \(client)"
     }
+    if case .wholeRequest = diagram.depictedPart {
+      let clients: [Principal] = diagram.nodes.filter { node in
+        diagram.arrows.contains { $0.to == node && $0.message.kind == .reply }
+          || diagram.arrows.contains {
+            $0.message.proposedBatch?.requests.contains { .client($0.client) == node } == true
+          }
+      }
+      if clients.count > 1 { return "Requests of \(clients.names)" }
+    }
     return title(of: diagram.depictedPart)
       + (diagram.columns.first?.kind == .read ? ", after a failed read" : "")
   }

@@ -179,7 +179,7 @@ struct DiagramPanel {
   private func colour(of arrow: MessageDiagram.Arrow) -> FigureColour {
     if arrow.status.category == .rejected { return .fault }
     guard let conflictingDigest = diagram.digestIfDisputed(of: arrow) else {
-      return FigureColour(Role(arrow.message.kind))
+      return diagram.hasPhaseColour(arrow) ? FigureColour(Role(arrow.message.kind)) : .plain
     }
     return FigureColour(
       Role(request: clusterRecording.formatter.labelledDigests.firstIndex(of: conflictingDigest)))

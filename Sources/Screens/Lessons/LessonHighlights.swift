@@ -67,7 +67,10 @@ package struct LessonHighlights: Sendable {
     var (isOnCard, isArrow): (Bool, Bool) = (false, false)
     for target in targets {
       switch target {
-      case .sent: isArrow = true
+      case .sent(let pattern):
+        // The diagram leaves out STATUS messages and state transfers, in every protocol.
+        if pattern.filter.kind?.role(in: .pbft) == .move { return true }
+        isArrow = true
       case .replicas(_, .name), .replicas(_, .log), .replicas(_, .watermarks), .cluster,
         .inProtocol:
         break

@@ -1,5 +1,6 @@
 internal import Language
 internal import RunExport
+internal import Screens
 
 /// Benchmarks for playing a lesson and exporting it as a web page.
 extension Bench {
@@ -25,6 +26,16 @@ extension Bench {
         extraFields:
           "\"lessons\":\(measurements.count),\"mostBytes\":\(measurements.map(\.byteCount).max() ?? 0)"
       )
+    }
+    if isSelected("\(name)-lost-checkpoints") {
+      let model: Model = try Self.makeModel(afterKeys: "blose check\rO")
+      let start: ContinuousClock.Instant = ContinuousClock.now
+      let page: String = try RunExporter(
+        model.history, lesson: nil, name: "run", options: ExportOptions()
+      ).export(as: .html).text
+      Self.print(
+        "\(name)-lost-checkpoints", Self.seconds(since: start) * 1_000, "ms",
+        extraFields: "\"bytes\":\(page.utf8.count)")
     }
     let runs: [(name: String, settings: String, steps: Int)] = [
       ("1000", "n=4", 1_000), ("10000", "n=4", 10_000), ("vr", "protocol=vr", 1_000),

@@ -39,6 +39,39 @@ extension Bench {
     }
   }
 
+  /// Measures a Cluster frame at 80x24 at each stop of an answer.
+  func measureAnswerFrames(_ name: String) throws {
+    let size: Size = Size(columns: 80, rows: 24)
+    for (question, keys) in [
+      ("crashed-primary", "c"), ("equivocation", "e"), ("lost-checkpoints", "blose check\r"),
+    ]
+    where isSelected("\(name)-\(question)") {
+      var model: Model = try Self.makeModel(afterKeys: keys + "O ")
+      model.workQueue.runsWorkInSlices = true
+      let times: [Double] = (0..<14).flatMap { _ in
+        _ = model.update(.key(.pageDown))
+        model.finishHistoryScans()
+        return (0..<5).map { _ in
+          let start: ContinuousClock.Instant = ContinuousClock.now
+          _ = draw(model, size)
+          return Self.seconds(since: start) * 1_000
+        }
+      }
+      Self.print(
+        "\(name)-\(question)", medianOf: times, "ms", extraFields: "\"frames\":\(times.count)")
+    }
+  }
+
+  /// Returns the program's first state after these keys, in which a carriage return is Enter.
+  static func makeModel(afterKeys keys: String) throws -> Model {
+    var history: History = History(Configuration())
+    try history.perform(NewSession.firstRequest)
+    var model: Model = Model(history: history)
+    model.show(.cluster, at: Size(columns: 80, rows: 24))
+    for key in keys { _ = model.update(.key(key == "\r" ? .enter : .character(key))) }
+    return model
+  }
+
   /// Measures the median time to draw a tab while key presses step the simulation forward.
   ///
   /// Handling a key press may compute the tab's contents, so that time is also measured and

@@ -46,6 +46,7 @@ struct Bench: ParsableCommand {
     try measureHistoryQueries("look-back")
     try measureFrames("frame-200x60")
     try measureLogFrames("logs")
+    try measureAnswerFrames("answer")
     try measureStartUp("start-up", key: "c", until: "CRASHED")
     try measureStartUp("start-up-demos", key: "S", until: "Lesson")
     try measureOutcomes("outcome")

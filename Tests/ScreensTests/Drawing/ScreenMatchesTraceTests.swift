@@ -63,7 +63,12 @@ import Testing
       let phases = Milestone.all(in: world.settings.protocol)
       for id in world.machines where !world.isFaulty(id) && world.lastSequence > .zero {
         var rows = screen.lines(of: try #require(panes.first { $0.name == "\(id)" }).region)
-        if rows.count > 1 {
+        if !ClusterDrawing(scene: driver.scene).clusterLayout(BodyLayout(driver.scene).tabContent)
+          .lanesRegion.isEmpty
+        {
+          // Beside the diagram, a crash or the votes for a view change take the place of the phase.
+          if world.isCrashed(id) || world.viewChangeVotes(at: id) != nil { continue }
+        } else if rows.count > 1 {
           let rowsFromFocusedSequence = rows.map {
             String($0.dropFirst().dropLast().trimmingPrefix("seq "))
           }.prefix {

@@ -26,7 +26,7 @@ import Testing
   func `the new primary builds its NEW-VIEW from whichever VIEW-CHANGEs reach it earliest`(
     first: Int, second: Int
   ) throws {
-    var driver = try ScreenDriver("")
+    var driver = try ScreenDriver("").withCards
     driver.pressKeys("] ] V 0 f 1 f 2 f 3 f")
     for sender in [first, second] {
       #expect(driver.pressKeys("\(sender) down g") <= 4)
@@ -105,7 +105,7 @@ import Testing
   )
     throws
   {
-    var driver = try ScreenDriver("")
+    var driver = try ScreenDriver("").withCards
     #expect(
       driver.pressKeys(question.keys) <= question.maxKeyPresses && !question.keys.contains(":"))
     let screen = driver.text.replacing(#/[┏┓┌┐━┆]/#, with: " ")
@@ -117,7 +117,7 @@ import Testing
   @Test func `the user can crash the primary after exactly one replica has executed a request`()
     throws
   {
-    var driver = try ScreenDriver("")
+    var driver = try ScreenDriver("").withCards
     driver.pressKeys("1 b o n l y space e x enter } 0 c")
     #expect(driver.model.world.replicas.map(\.lastExecuted.number) == [0, 1, 0, 0])
     #expect(
@@ -126,7 +126,7 @@ import Testing
   }
 
   @Test func `a crash can be undone with two key presses`() throws {
-    var driver = try ScreenDriver("")
+    var driver = try ScreenDriver("").withCards
     driver.pressKeys("c )")
     #expect(driver.pressKeys("del enter") <= 2)
     driver.expect("took back `crash R0`", "view 0 primary R0", "alice got the result", "faulty 0/1")

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `The mouse wheel scrolls the area under the pointer, regardless of focus` {
   private func driver(_ columns: Int, _ rows: Int) throws -> ScreenDriver {
-    var driver = try ScreenshotState.changed.driver()
+    var driver = try ScreenshotState.changed.driver().withCards
     driver.resize(columns, rows)
     return driver
   }

@@ -128,6 +128,13 @@ extension ScreenDriver {
   /// Whether the first 40 characters of the current status message appear on the screen.
   var showsNotice: Bool { model.notice.map { shows(String($0.text.prefix(40))) } ?? false }
 
+  /// A copy whose Cluster tab shows the cards, also where the diagram would take their place.
+  var withCards: ScreenDriver {
+    var copy = self
+    copy.model.display.wantsCards = true
+    return copy
+  }
+
   var scene: Scene { Scene(model) }
 
   var network: NetworkPicture {

@@ -1,5 +1,6 @@
 internal import Cells
 internal import Evidence
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Scenarios
@@ -23,11 +24,18 @@ extension ClusterDrawing {
     ) { buffer in
       drawing.drawPlot(&buffer, diagram, layout)
       guard layout.nodes.compactMap(layout.y).max() ?? 0 < plot.endY - 1 else { return }
-      let caption: [Span] = drawing.diagramCaption(
-        diagram, layout, width: plot.columns, prefersLegend: true)
+      // The header may have no room for the sides of a partition, which the cards name.
+      let sides: [Span] =
+        replacesCards && !scene.network.partitionSides.isEmpty
+        ? [Span(scene.network.faultDescriptions[0] + "   ", .fault)] : []
+      let caption: [Span] =
+        sides
+        + drawing.diagramCaption(
+          diagram, layout, width: plot.columns - sides.columns, prefersLegend: true)
       scene.putLines(&buffer, [caption], in: plot.row(plot.rows - 1))
     }
-    return [picture] + layout.nodes.map { labelPart($0, layout, isDetailed: replacesCards) }
+    return [picture, clientLabels(layout, isDetailed: replacesCards)]
+      + world.machines.map { replicaLabel($0, layout, isDetailed: replacesCards) }
   }
 
   /// Returns the selected client and those of the diagram, and in spare rows other active ones.
@@ -43,25 +51,32 @@ extension ClusterDrawing {
     return all.prefix(rows).sorted() + first.dropFirst(rows)
   }
 
-  private func labelPart(_ node: Principal, _ layout: DiagramLayout, isDetailed: Bool) -> ScreenPart
-  {
-    let area: Region = layout.labelRegion(node)
-    switch node {
-    case .client(let id):
-      return ScreenPart("lane of \(id)", area, hitTest: { _ in .client(id) }) {
+  private func clientLabels(_ layout: DiagramLayout, isDetailed: Bool) -> ScreenPart {
+    let shown: [Client] = world.clients.filter { layout.y(.client($0.id)) != nil }
+    return ScreenPart(
+      isDetailed ? "clients" : "client lanes", layout.clientNamesRegion,
+      hitTest: { position in
+        shown.first { layout.y(.client($0.id)) == position.y }.map { .client($0.id) }
+      }
+    ) { buffer in
+      for client in shown {
+        let row: Region = layout.labelRegion(.client(client.id))
         let label: [Span] =
-          isDetailed
-          ? clientLabel(world.clients[id.index], width: area.columns) : [scene.nameLabel(of: id)]
-        scene.putLines(&$0, [label], in: area)
+          isDetailed ? clientLabel(client, width: row.columns) : [scene.nameLabel(of: client.id)]
+        scene.putLines(&buffer, [label], in: row)
       }
-    case .replica(let id):
-      return ScreenPart(
-        isDetailed ? "\(id)" : "lane of \(id)", area, hitTest: { _ in .replica(id) }
-      ) {
-        let lines: [[Span]] =
-          isDetailed ? laneLines(id, area.size) : [[scene.nameLabel(id, width: area.columns)]]
-        scene.putLines(&$0, lines, in: area)
-      }
+    }
+  }
+
+  private func replicaLabel(_ id: ReplicaID, _ layout: DiagramLayout, isDetailed: Bool)
+    -> ScreenPart
+  {
+    let area: Region = layout.labelRegion(.replica(id))
+    return ScreenPart(isDetailed ? "\(id)" : "lane of \(id)", area, hitTest: { _ in .replica(id) })
+    {
+      let lines: [[Span]] =
+        isDetailed ? laneLines(id, area.size) : [[scene.nameLabel(id, width: area.columns)]]
+      scene.putLines(&$0, lines, in: area)
     }
   }
 
@@ -74,23 +89,19 @@ extension ClusterDrawing {
     return firstFitting(width, [[short[0], result] + short.dropFirst(), short])
   }
 
-  /// Returns the role and the view, then the phase, the votes and the timer, then any other state.
+  /// Returns the role and the view, and below them the phase and the votes; the timer goes where it fits.
   private func laneLines(_ id: ReplicaID, _ size: Size) -> [[Span]] {
-    func justified(_ left: [Span], _ right: Span) -> [Span] {
-      left + [Span("".leftAligned(size.columns - left.columns - right.columns)), right]
-    }
     let view: Span = scene.viewLabel(id, width: 0)
-    let name: Span = scene.nameLabel(id, width: size.columns - view.columns - 1)
-    guard !world.isCrashed(id) else { return [justified([name], Span(view.text, view.style))] }
+    let title: [Span] = [scene.nameLabel(id, width: size.columns - view.columns - 1), " ", view]
+    guard !world.isCrashed(id) else { return [title] }
     var timer: Span = scene.timerBar(id, width: 0)
-    let progress: [Span] = laneProgress(id, width: size.columns - timer.columns)
-    if !timer.text.isEmpty {
-      timer.text = firstFitting(
-        size.columns - progress.columns,
-        [" timer" + timer.text, " " + DiagramDrawing.timeoutMark + timer.text, timer.text])
-    }
-    return [justified([name], view), justified(progress, timer)]
-      + (size.rows > 2 ? [scene.linkLabel(id, width: size.columns)] : [])
+    if !timer.text.isEmpty { timer.text = " " + DiagramDrawing.timeoutMark + timer.text }
+    let timerRow: Int = title.columns + timer.columns <= size.columns ? 0 : 1
+    var lines: [[Span]] = [title, laneProgress(id, width: size.columns - timerRow * timer.columns)]
+    lines[timerRow] += [
+      Span("".leftAligned(size.columns - lines[timerRow].columns - timer.columns)), timer,
+    ]
+    return lines + (size.rows > 2 ? [scene.linkLabel(id, width: size.columns)] : [])
   }
 
   private func laneProgress(_ id: ReplicaID, width: Int) -> [Span] {
@@ -98,14 +109,19 @@ extension ClusterDrawing {
     if world.viewChangeVotes(at: id) != nil {
       return [scene.replicaStatusLabel(n, at: id, width: width)]
     }
-    let votes: VoteCount? =
-      scene.equivocatedRequests(at: n, by: id).isEmpty ? world.progress(of: n, at: id).votes : nil
-    let count: [Span] = votes.map { [" ", scene.voteLabel($0, width: 0)] } ?? []
-    // Letters get no padding, so that they stay in place as the label grows.
-    return scene.phaseLine(n, at: id, width: width - count.columns).map {
+    // Letters get no padding, to leave room for the votes.
+    var line: [Span] = scene.phaseLine(n, at: id, width: width).map {
       $0.style.emphasis.contains(.reverse) && !$0.text.trimmed.isEmpty
         ? Span($0.text.trimmed, $0.style) : $0
-    } + count
+    }
+    let progress: SequenceProgress = world.progress(of: n, at: id)
+    guard scene.equivocatedRequests(at: n, by: id).isEmpty, let votes = progress.votes else {
+      return line
+    }
+    if progress.phase == .prePrepared, progress.detail == nil, progress.earlierView == nil {
+      line[line.count - 1].text = "pre-prep."
+    }
+    return line + [" ", scene.voteLabel(votes, width: width - line.columns - 1)]
   }
 }
 

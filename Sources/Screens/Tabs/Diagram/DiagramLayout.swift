@@ -46,6 +46,7 @@ struct DiagramLayout {
     nodes = clients.prefix(clientCount) + replicas
   }
 
+  var clientNamesRegion: Region { namesRegion.split(top: firstReplicaRow).top }
   var hasRoomForHeadings: Bool { !edges.isEmpty }
 
   /// Gives each column its least width, and the rest to the narrowest that can grow; if they do not fit, all stay equal.

@@ -64,7 +64,10 @@ extension DiagramDrawing {
     let request: RequestName? =
       scene.cursor.sequence.map { log.request(at: $0, step: history.step) }
       ?? log.followedRequest(at: history.step, scene.diagramFocus, under: world.configuration)
-    return request.flatMap { log.wholeDiagram(of: $0, in: world) } ?? shownPart
+    guard let whole = request.flatMap({ log.wholeDiagram(of: $0, in: world) }),
+      pointed.needsCards != false || whole.arrows.contains(where: pointed.includes)
+    else { return shownPart }
+    return whole
   }
 
   /// The diagram of one sequence number in one view, or of one view change.

@@ -189,6 +189,11 @@ struct DiagramDrawing: Drawing {
         Span(Self.timeoutMark, Style(.notice, .bold)), Span(" = timeout", .muted),
       ])
     }
+    if display.diagramAxis == .phases,
+      diagram.columns.contains(where: { $0.content.waitingTime != nil })
+    {
+      captionParts.append([.symbol(glyphs.dashedVertical, Style(.notice)), Span(" = wait", .muted)])
+    }
     let folded: [String] = formatter.foldedHeadings(of: diagram)
     if !folded.isEmpty {
       let used: Int = captionParts.dropFirst(prefersLegend ? 1 : 0).reduce(4) {

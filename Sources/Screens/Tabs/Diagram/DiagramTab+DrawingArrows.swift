@@ -80,7 +80,8 @@ extension DiagramDrawing {
         drawnFraction(of: arrow, in: diagram)
       )
       let arrowStyle: Style =
-        conflictingDigest.map { Style(scene.requestColour(of: $0)) } ?? scene.style(arrow.message)
+        conflictingDigest.map { Style(scene.requestColour(of: $0)) }
+        ?? (diagram.hasPhaseColour(arrow) ? scene.style(arrow.message) : .plain)
       let pattern: Segment.Pattern =
         status == .lost ? .dotted : diagram.isConflicting(arrow) ? .dashed : .solid
       buffer.draw(

@@ -35,7 +35,7 @@ extension DiagramDrawing {
     return (diagram, layout)
   }
 
-  private static func width(of heading: String) -> Int { max(heading.columns + 1, 3) }
+  private static func width(of heading: String) -> Int { max(heading.columns + 1, 2) }
 
   private func shortHeading(_ content: Content) -> String {
     switch content {

@@ -11,6 +11,7 @@ import Testing
     _ replicaCount: Int
   ) throws {
     var driver = try ScreenDriver("n=\(replicaCount)", "run until pre-prepared 1 at all correct")
+      .withCards
     for (columns, rows) in [(60, 18), (80, 24), (120, 36), (200, 60)] {
       driver.resize(columns, rows)
       #expect(driver.logGrid[1].count { $0 == "A▂" || $0 == "A▄" } == replicaCount)
@@ -26,11 +27,12 @@ import Testing
 
   @Test func `a replica added by reconfiguration gets a pane on the Cluster tab`() throws {
     let driver = try ScreenDriver("spare=1 K=4 L=8", "request admin members 0: +R4", "run 3s")
+      .withCards
     #expect(driver.words(of: "R4").contains("R4 backup"))
   }
 
   @Test func `a vote tally such as "10/11" never shows more votes than are needed`() throws {
-    var driver = try ScreenDriver("n=16", "run until R12 prepared 1")
+    var driver = try ScreenDriver("n=16", "run until R12 prepared 1").withCards
     for key in "CQCzy" {
       driver.press(.character(key))
       let tallies = driver.text.split(separator: "\n")[2..<19].joined(separator: "\n").matches(
@@ -49,7 +51,7 @@ import Testing
   func `a crashed primary's pane is dimmed while a backup's pane counts VIEW-CHANGE messages`()
     throws
   {
-    let driver = try ScreenDriver("", "crash R0", "step 46")
+    let driver = try ScreenDriver("", "crash R0", "step 46").withCards
     #expect(
       driver.words(of: "R2").contains("VIEW-CHANGE v1 R1")
         && driver.words(of: "R2").contains("view-changes ●●○"))
@@ -59,6 +61,7 @@ import Testing
 
   @Test func `a request has the same colour on every tab`() throws {
     var driver = try ScreenDriver("", "run 1s", "request bob append x b", "run until R1 prepared 2")
+      .withCards
     for tab in "CNDLQMBV" {
       if tab == "V" { driver.command("fire R1 view-change") }
       driver.press(.character(tab))
@@ -76,7 +79,8 @@ import Testing
   {
     var driver = try ScreenDriver(
       "K=2 L=4 W=4 seed=3", "equivocate R0 alice/1>R1,R2 bob/1>R3", "request bob append x b",
-      "run 570ms")
+      "run 570ms"
+    ).withCards
     driver.type("+")
     for (columns, rows) in BigModeTests.sizes {
       driver.resize(columns, rows)
@@ -97,7 +101,7 @@ import Testing
   @Test func `the Cluster tab adds network and diagram panes when the screen is large enough`()
     throws
   {
-    var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9")
+    var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9").withCards
     #expect(
       !driver.shows("seed 1") && driver.lines(of: "next").isEmpty
         && driver.lines(of: "network").isEmpty)
@@ -122,7 +126,7 @@ import Testing
   @Test func `the Compare tab shows the replicas, message diagram and violations of each protocol`()
     throws
   {
-    var driver = try ScreenDriver("", "crash R0", "run 3290ms")
+    var driver = try ScreenDriver("", "crash R0", "run 3290ms").withCards
     driver.type("B")
     for (name, count) in [("PBFT", 4), ("VR", 3), ("Multi-Paxos", 3)] {
       let paneText = driver.words(of: name)
@@ -132,7 +136,8 @@ import Testing
       #expect(paneText.unicodeScalars.contains { Braille.codePoints.contains($0.value) })
     }
     driver = try ScreenDriver(
-      "", "equivocate R0 alice/1>R1 bob/1>R2 votes", "request bob append x b", "run 1s")
+      "", "equivocate R0 alice/1>R1 bob/1>R2 votes", "request bob append x b", "run 1s"
+    ).withCards
     driver.type("B")
     #expect(
       driver.model.world.violations.isEmpty

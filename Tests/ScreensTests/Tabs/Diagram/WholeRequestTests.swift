@@ -1,0 +1,61 @@
+import Cells
+import Evidence
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `The diagram of a whole request` {
+  @Test(arguments: [
+    ("c", "request 1s resend 2s view-change new-view pre-prepare prepare commit reply"),
+    ("d", "request pre-prepare 0.6s prepare commit reply 0.4s"),
+    (
+      "e",
+      "request pre-prepare prepare commit 0.7s resend 1s view-change new-view pre-prepare prepare commit reply"
+    ),
+  ])
+  func `it has a column for each round and wait`(key: String, headings: String) throws {
+    var driver = try ScreenDriver("")
+    driver.resize(140, 30)
+    driver.type(key + "OD")
+    #expect(driver.words(of: "page").hasPrefix(headings))
+  }
+
+  @Test(arguments: [("c", "request"), ("e", "pre-prep"), ("nnnnnnnnnc", "request")], ["␛", "D"])
+  func `folding keeps the fault and the view change`(question: (String, String), tab: String) throws
+  {
+    var driver = try ScreenDriver("")
+    try driver.ask(question.0 + "O" + tab)
+    let headings = driver.lines(of: tab == "D" ? "page" : "diagram")[0]
+    #expect(
+      [question.1, "view-ch", "new-view", "reply"].allSatisfy { headings.contains($0) },
+      "\(driver.text)")
+  }
+
+  @Test func `at 80x24 its labels stand in for the cards`() throws {
+    var driver = try ScreenDriver("")
+    driver.type("cZZZZZ")
+    #expect(driver.words(of: "R2") == "R2 backup view 1 T 2.1s A pre-prep. prepares ●○")
+    try expectGolden(driver.render(80, 24), "rounds-crash-80x24")
+    try driver.click(on: "R3 backup")
+    #expect(driver.model.selection == .replica(ReplicaID(3)))
+    try driver.click(on: "•")
+    #expect(driver.model.cursor.focus == .messages)
+    try driver.click(on: "alice")
+    #expect(driver.model.cursor.client == ClientID(0))
+    driver.type("/")
+    #expect(driver.lines(of: "diagram").isEmpty && driver.shows("┌ R2 backup"))
+    driver.type("/i")
+    try expectGolden(driver.render(80, 24), "rounds-crash-80x24-ascii")
+  }
+
+  @Test func `a large screen has both, and a large cluster keeps its table`() throws {
+    var driver = try ScreenDriver("")
+    driver.resize(120, 36)
+    driver.expect("┌ R2 backup", "pre-prepare prepare commit")
+    driver.type("/")
+    #expect(driver.lines(of: "diagram").isEmpty && !driver.lines(of: "network").isEmpty)
+    #expect(try ScreenDriver("n=7").lines(of: "diagram").isEmpty)
+  }
+}

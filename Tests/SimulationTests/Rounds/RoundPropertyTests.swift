@@ -1,0 +1,92 @@
+import Evidence
+import Explanations
+import Foundation
+import PBFT
+import SeedSupport
+import Simulation
+import Testing
+
+@Suite struct `Rounds of random runs` {
+  private static let runCount =
+    ProcessInfo.processInfo.environment["PBFT_ROUNDS"].flatMap { Int($0) } ?? 66
+
+  @Test func `rounds only group steps, and their sentences and arrows agree with the trace`() throws
+  {
+    var counts: [String: Int] = [:]
+    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
+      let run = try FaultyRun(seed: seed, faultCount: 1 + Int(seed % 3))
+      var (history, stops, log, sentence) = (run.history, [0], MessageDiagramLog(), "")
+      func check(_ subject: String, _ holds: Bool) {
+        counts[subject, default: 0] += 1
+        if !holds {
+          fail(
+            "\(subject) at step \(stops.last ?? 0): \(sentence)\n\(run.lines.joined(separator: "; "))",
+            seed)
+        }
+      }
+      history.seek(0)
+      while stops.count < 30, history.step < 1_500, let round = history.round(after: history.step) {
+        let first = history.step + 1
+        try history.perform(.next(.round))
+        stops.append(history.step)
+        sentence = RoundFormatter(round, in: history.world).sentences[0]
+        let judge = RoundJudge(history, since: first, check: check)
+        judge.checkSentence(sentence)
+        judge.checkViewChanges(in: round)
+        log.update(from: history)
+        let request = log.followedRequest(
+          at: history.step, (round.sequence, nil), under: run.configuration)
+        guard let diagram = request.flatMap({ log.wholeDiagram(of: $0, in: history.world) }) else {
+          continue
+        }
+        judge.checkArrows(of: diagram)
+        judge.checkArrows(of: diagram.folded(toFit: 54) { $0.kind == nil ? 3 : 9 })
+      }
+      var stepped = run.history
+      while stepped.step < history.step { try stepped.advance() }
+      check(
+        "same trace",
+        stepped.traceEvents(in: 0...history.step) == history.traceEvents(in: 0...history.step))
+      for stop in stops.dropLast().reversed() {
+        try history.perform(.previous(.round))
+        check("same stops", history.step == stop)
+      }
+    }
+    if Self.runCount != 66 { print(counts.sorted { $0.key < $1.key }) }
+    guard Seeds.fromEnvironment == nil else { return }
+    for subject in [
+      "prepares", "executes", "times out", "starts", "lost", "has not", "arrow", "wait",
+    ] {
+      #expect(counts[subject, default: 0] > 5, "\(subject)")
+    }
+  }
+
+  @Test(arguments: [
+    "R1 and R2 execute A and reply.", "R0 accepts A.", "R1 accepts B.", "R3 holds B.",
+    "R1 times out.",
+    "2 PREPAREs are lost.", "R1 accepts A and sends its COMMIT.", "R3 has no proposal for seq 1.",
+  ])
+  func `the judge notices a false sentence`(sentence: String) throws {
+    var history = History(Configuration(scheme: .ideal))
+    try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
+    for _ in 0..<2 { try history.perform(.next(.round)) }
+    var isTrue = true
+    RoundJudge(history, since: 3) { isTrue = isTrue && $1 }.checkSentence(sentence)
+    #expect(!isTrue)
+  }
+
+  @Test func `the stops are the same in both directions across a block of a long run`() throws {
+    var history = History(Configuration(scheme: .ideal))
+    try history.perform(.load(every: .milliseconds(300)))
+    try history.perform(.forward(8_170))
+    let stops = try (0..<10).map { _ in
+      try history.perform(.next(.round))
+      return history.step
+    }
+    #expect(stops[0] < 8_192 && stops[9] > 8_192)
+    for stop in stops.dropLast().reversed() {
+      try history.perform(.previous(.round))
+      #expect(history.step == stop)
+    }
+  }
+}
