@@ -61,7 +61,7 @@ extension CommandGuide {
 
   private static let guidesByWord: [String: CommandGuide] = {
     var guides: [String: CommandGuide] = [:]
-    for guide in all { guides[guide.name] = guide }
+    for guide in all { guides[guide.name.filter { $0 != "-" }] = guide }
     for phrasing in Phrasing.all {
       for verb in phrasing.verbs where guides[verb] == nil {
         guides[verb] = guides[phrasing.helpTopic]

@@ -43,18 +43,12 @@ extension Key {
   /// The sequence's second parameter is 1 plus the sum of the modifiers (Shift 1, Alt 2, Ctrl 4).
   /// Except with the left and right arrows, Shift is ignored and any other modifier gives nil.
   init?(control finalByte: UInt8, _ parameters: [Int]) {
-    if parameters == [1, 3] || parameters == [1, 5], let arrow = Key(letter: finalByte),
+    if [[1, 2], [1, 3], [1, 5]].contains(parameters), let arrow = Key(letter: finalByte),
       arrow == .left || arrow == .right
     {
-      self = arrow == .left ? .wordLeft : .wordRight
-      return
-    }
-    // rxvt writes a shifted arrow as a lower-case letter.
-    let shifted: Key? =
-      parameters == [1, 2]
-      ? Key(letter: finalByte) : parameters.isEmpty ? Key(letter: finalByte &- 32) : nil
-    if shifted == .left || shifted == .right {
-      self = shifted == .left ? .shiftLeft : .shiftRight
+      let (left, right): (Key, Key) =
+        parameters[1] == 2 ? (.shiftLeft, .shiftRight) : (.wordLeft, .wordRight)
+      self = arrow == .left ? left : right
       return
     }
     guard parameters.count < 3, parameters.count < 2 || parameters[1] == 1 || parameters[1] == 2

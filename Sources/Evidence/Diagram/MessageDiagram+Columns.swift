@@ -78,6 +78,7 @@ extension MessageDiagram {
     var diagram: MessageDiagram = self
     diagram.columns = shownColumns
     diagram.arrows = arrows.filter { isShown[column(of: $0) ?? 0] }
+    diagram.withheld = withheld.filter { isShown[placements[$0.besideArrow]?.lowerBound ?? 0] }
     diagram.placements = placements.mapValues {
       newIndices[$0.lowerBound]...newIndices[$0.upperBound]
     }

@@ -94,6 +94,12 @@ package struct MessageDiagram: Hashable, Sendable {
     }
   }
 
+  /// A Byzantine replica sends nothing where others send the message with this ID.
+  package struct Withheld: Hashable, Sendable {
+    package let node: Principal
+    package let besideArrow: Int
+  }
+
   /// The part of the run that the diagram shows, such as one view change.
   package let depictedPart: Subject
   /// The nodes from top to bottom: the participating clients, then all replicas.
@@ -119,6 +125,9 @@ package struct MessageDiagram: Hashable, Sendable {
   var placements: [Int: ClosedRange<Int>] = [:]
   /// The views in which `digests` conflict; nil for all.
   var disputedViews: Set<View?>?
+  package internal(set) var withheld: [Withheld] = []
+  /// The sequence number and view of a whole request that has passed through no others.
+  package internal(set) var onlySequence: Subject?
   package internal(set) var outages: [Outage] = []
 
   /// Returns the part of its column, from 0 to 1, that an arrow takes.
@@ -169,6 +178,14 @@ package struct MessageDiagram: Hashable, Sendable {
   /// Returns whether an arrow may have the colour of its phase, which beside a conflict could be taken for a request's.
   package func hasPhaseColour(_ arrow: Arrow) -> Bool {
     digests.count < 2 || arrow.message.requestDigest == nil
+  }
+
+  /// Returns the digest whose letter an arrow carries: that of a proposal, if there are several.
+  package func letteredDigest(of arrow: Arrow, in replicationProtocol: ReplicationProtocol)
+    -> Digest?
+  {
+    digests.count > 1 && arrow.message.kind.role(in: replicationProtocol) == .propose
+      ? arrow.message.digest : nil
   }
 
   /// Whether the arrow's message proposes or votes for a digest other than `digests[0]`.

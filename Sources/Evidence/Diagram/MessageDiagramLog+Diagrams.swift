@@ -43,7 +43,7 @@ extension MessageDiagramLog {
       columns: layout?.columns ?? columns.map { MessageDiagram.Column(content: .messages($0)) },
       arrows: arrows, digests: digests, timeRange: start...end, assumedLatency: latency,
       hasRepliesInCommitColumn: world.settings.executesTentatively && !subject.isBackgroundTraffic
-        && layout == nil
+
         && (!columns.suffix(from: columns.firstIndex(of: .commit) ?? 0).contains(.reply)
           || arrows.contains { $0.message.replyKind == .tentative })
     )
@@ -52,11 +52,12 @@ extension MessageDiagramLog {
       let column: Int = Self.column(of: arrow.message, among: columns, in: subject) ?? 0
       let placement: ClosedRange<Int> = layout?.placements[record.id] ?? column...column
       diagram.placements[record.id] = placement
-      if placement.count == 1 { recordsByColumn[placement.lowerBound].append(record) }
+      recordsByColumn[placement.lowerBound].append(record)
     }
     for records in recordsByColumn {
       diagram.columnParts.merge(ColumnOrder(records, at: step).parts) { $1 }
     }
+    diagram.withheld = withheldMessages(beside: shownRecords)
     diagram.outages = outages(since: shownRecords.first?.step ?? step + 1, in: world)
     return diagram
   }
@@ -69,6 +70,21 @@ extension MessageDiagramLog {
     case .tentative: columns.firstIndex(of: .commit)
     case .committed: columns.lastIndex(of: .reply)
     case nil: columns.firstIndex(of: message.kind)
+    }
+  }
+
+  private func withheldMessages(beside records: [Record]) -> [MessageDiagram.Withheld] {
+    guard !withheld.isEmpty else { return [] }
+    return records.compactMap(\.diagramSubject).uniqued().flatMap { subject in
+      withheld[subject, default: []].filter { $0.step <= step }.compactMap { _, node, kind in
+        let alike: [Record] = records.filter {
+          $0.states[0].message.kind == kind && $0.diagramSubject == subject
+        }
+        guard let first = alike.first, !alike.contains(where: { $0.from == node }) else {
+          return nil
+        }
+        return MessageDiagram.Withheld(node: node, besideArrow: first.id)
+      }
     }
   }
 

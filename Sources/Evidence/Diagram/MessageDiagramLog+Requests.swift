@@ -67,13 +67,17 @@ extension MessageDiagramLog {
       records(
         of: names.map { .request($0.client, $0.timestamp) } + sequences + viewChanges
           + assignments.map(\.sequence).uniqued().map(MessageDiagram.Subject.checkpoint)))
+    let restartSteps: [Int] = crashesAndRestarts.compactMap {
+      if case .crash = $0.kind { nil } else { $0.step }
+    }
     let layout: RequestColumns = RequestColumns(
-      shown, at: step, in: world, isWaiting: entry.resultStep > step)
+      shown, restartSteps: restartSteps, at: step, in: world, isWaiting: entry.resultStep > step)
     guard sequences.count > 1 || !viewChanges.isEmpty || layout.isEventful else {
       return diagram(of: sequences.first ?? .request(name.client, name.timestamp), shown, in: world)
     }
     var whole: MessageDiagram = diagram(
       of: .wholeRequest(name.client, name.timestamp), shown, layout, in: world)
+    if sequences.count == 1, viewChanges.isEmpty { whole.onlySequence = sequences[0] }
     guard violated == nil, !rivals.contains(where: \.isForged) else { return whole }
     whole.disputedViews = layout.viewsWithConflict
     // A request that merely moves to another batch conflicts with nothing.
@@ -91,6 +95,7 @@ extension MessageDiagramLog {
   private func withoutRepeats(_ records: [Record]) -> [Record] {
     var clientSteps: [MessageDiagram.Subject?: [Int]] = [:]
     var (sent, relaySteps): (Set<Transmission>, Set<Int>) = ([], [])
+    let hasRepeats: Bool = records.contains { $0.isResend || $0.isHeartbeat }
     var isKept: [Bool] = records.map { record in
       let state: Record.State = record.state(at: step)
       switch (state.message.kind, record.from) {
@@ -109,7 +114,16 @@ extension MessageDiagramLog {
         return sent.insert(key).inserted || !record.answersRequest
           || relaySteps.contains(record.step)
           || state.status.category == .counted
-      default: return !(record.isResend || record.isHeartbeat) || state.status.category == .counted
+      case _ where !hasRepeats: return true
+      default:
+        // A buffered vote counts later, so its first copy to arrive is no repeat.
+        let key: Transmission = Transmission(
+          subject: record.diagramSubject, kind: state.message.kind,
+          link: Link(state.message.author, record.to))
+        let isUseful: Bool =
+          [.counted, .kept].contains(state.status.category) && sent.insert(key).inserted
+        return isUseful || !(record.isResend || record.isHeartbeat)
+          || state.status.category == .counted && !record.isHeartbeat
       }
     }
     guard isKept.contains(false) else { return records }

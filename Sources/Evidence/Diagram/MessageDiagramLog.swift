@@ -74,6 +74,9 @@ package struct MessageDiagramLog: Sendable {
   private(set) var step: Int = 0
   private var costLedger: CostLedger = CostLedger()
   private(set) var requests: RequestIndex = RequestIndex()
+  /// For each diagram, the first step at which a replica withheld each kind of message.
+  private(set) var withheld:
+    [MessageDiagram.Subject: [(step: Int, node: Principal, kind: Message.Kind)]] = [:]
   private(set) var crashesAndRestarts: [TraceEvent] = []
   /// Maps each step that violated an invariant to the sequence number involved, if there is one.
   private var violationSequenceNumbers: [Int: SequenceNumber] = [:]
@@ -145,11 +148,12 @@ package struct MessageDiagramLog: Sendable {
       (records, coveredSteps, costLedger, violationSequenceNumbers) = (
         [], firstStep..<firstStep, CostLedger(), [:]
       )
-      (requests, crashesAndRestarts) = (RequestIndex(), [])
+      (requests, withheld, crashesAndRestarts) = (RequestIndex(), [:], [])
     } else if firstStep > coveredSteps.lowerBound {
       records.removeFirst(records.partitionPoint { $0.step >= firstStep })
       costLedger.discardEntries(before: firstStep)
       requests.discardSteps(before: firstStep, keeping: records)
+      withheld = withheld.filter { $0.value.contains { $0.step >= firstStep } }
       crashesAndRestarts.removeAll { $0.step < firstStep }
       violationSequenceNumbers = violationSequenceNumbers.filter { $0.key >= firstStep }
     }
@@ -209,6 +213,12 @@ package struct MessageDiagramLog: Sendable {
     let subject: MessageDiagram.Subject? = MessageDiagram.Subject(
       event.message, in: replicationProtocol)
     guard keepsAllMessages || subject != nil && event.idAndSender != nil else { return }
+    if event.status == .lost(.withheld), let subject, let from = event.idAndSender?.from,
+      withheld[subject]?.contains(where: { $0.node == from && $0.kind == event.message.kind })
+        != true
+    {
+      withheld[subject, default: []].append((event.step, from, event.message.kind))
+    }
     if case .sent = event.change, let (id, from) = event.idAndSender {
       records.append(
         Record(

@@ -14,13 +14,13 @@ struct RequestColumns {
   /// The views in which different requests were named for one sequence number.
   private(set) var viewsWithConflict: Set<View?> = []
   private var views: [View?] = []
-  /// The first column after the latest wait.
+  /// The first column after the latest wait or restart.
   private var sectionStart: Int = 0
 
   /// Whether there is more to show than one column for each phase.
   var isEventful: Bool { sectionStart > 0 || columns.contains { $0.content == .resend } }
 
-  init(_ records: [Record], at step: Int, in world: World, isWaiting: Bool) {
+  init(_ records: [Record], restartSteps: [Int], at step: Int, in world: World, isWaiting: Bool) {
     var events: [(step: Int, time: Instant, index: Int)] = []
     for (index, record) in records.enumerated() {
       events.append((record.step, record.sendTime, index))
@@ -30,7 +30,12 @@ struct RequestColumns {
     events.sort { $0.step == $1.step ? $0.index < $1.index : $0.step < $1.step }
     let shortestWait: Duration = world.configuration.shortestWait
     var (lastTime, cause): (Instant?, (step: Int, column: Int)) = (nil, (0, 0))
+    var restarts: ArraySlice<Int> = restartSteps[...]
     for (step, time, index) in events {
+      // A replica that catches up must not seem to have taken part from the start.
+      if restarts.first ?? .max <= step {
+        (sectionStart, restarts) = (columns.count, restarts.drop { $0 <= step })
+      }
       if let lastTime, time > lastTime + shortestWait {
         let pause: Duration = Duration(microseconds: time.microseconds - lastTime.microseconds)
         sectionStart = column(.wait(pause), from: columns.count, step, lastTime) + 1
@@ -44,7 +49,8 @@ struct RequestColumns {
       } else {
         let message: Message = record.states[0].message
         let start: Int = column(
-          Self.content(of: record), view: message.replyKind == nil ? message.view : nil,
+          Self.content(of: record),
+          view: [nil, .tentative].contains(message.replyKind) ? message.view : nil,
           from: cause.step == step ? cause.column : sectionStart, step, time)
         placements[record.id] = start...start
       }
@@ -55,6 +61,8 @@ struct RequestColumns {
 
   private static func content(of record: Record) -> Column.Content {
     let message: Message = record.states[0].message
+    // Like COMMITs, tentative replies follow the prepare phase (§5.1).
+    if message.replyKind == .tentative { return .messages(.commit) }
     return message.kind == .request && (record.followsTimeout || record.from != message.author)
       ? .resend : .messages(message.kind)
   }
@@ -90,7 +98,7 @@ struct RequestColumns {
         case .lost: state.status == .lost(.crashed) ? .crash : .loss
         case .held: .delay
         case .rejected where world.isFaultySender(record.from): .rejection
-        default: range.count > 1 ? .delay : nil
+        default: columns[range].contains { $0.content.waitingTime != nil } ? .delay : nil
         }
       if let digest = state.message.requestDigest {
         let first: Digest = digests[record.diagramSubject] ?? digest
@@ -126,7 +134,8 @@ struct RequestColumns {
   /// Adds empty columns for the phases that come next if all goes well.
   private mutating func addExpectedColumns(under settings: Settings) {
     guard let last = columns.last(where: { $0.kind != nil })?.kind else { return }
-    let normalCase: [Message.Kind] = settings.protocol.normalCaseKinds
+    let normalCase: [Message.Kind] = settings.protocol.normalCaseKinds.dropLast(
+      settings.executesTentatively ? 1 : 0)
     let kinds: [Message.Kind] =
       normalCase.contains(last) ? normalCase : settings.protocol.viewChangeKinds
     // After a resend, either the normal case or a view change may follow.

@@ -91,6 +91,7 @@ struct RequestIndex: Sendable {
       period.append(entry)
       end = max(end, entry.resultStep)
     }
-    return period.filter { $0.latency > limit }.max { $0.latency < $1.latency } ?? period.last
+    return period.filter { $0.latency > limit }.max { $0.latency < $1.latency }
+      ?? period.max { $0.resultStep < $1.resultStep }
   }
 }

@@ -11,11 +11,16 @@ extension History {
   /// state.
   package var isCurrentStepHousekeeping: Bool { isHousekeeping(step, recentEvents[...]) }
 
-  /// The events of the latest step that affected the protocol; nil if no recent one did.
+  /// The events of a recent step that affected the protocol, or else of the last phase, view change or fault.
   package var lastSignificantEvents: [TraceEvent]? {
-    recentEvents.indices.suffix(Self.maxLookbackSteps).last {
+    // Recognising housekeeping is slow, so older steps are judged by their flags.
+    let recent: Int? = recentEvents.indices.suffix(24).last {
       !recentEvents[$0].isEmpty && !Self.isHousekeeping(recentEvents[...$0])
-    }.map { recentEvents[$0] }
+    }
+    if let recent { return recentEvents[recent] }
+    return lastStep(with: [.phase, .view, .timeout, .fault, .checkpoint]).map {
+      traceEvents(of: $0)
+    }
   }
 
   /// Searches `steps` backwards and returns the latest step that affected the protocol.

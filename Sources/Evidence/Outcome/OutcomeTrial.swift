@@ -60,7 +60,12 @@ package struct OutcomeTrial: Sendable {
     world.useSignatureScheme(.ideal)
     (start, report) = (world, RunReport(from: world, following: nil))
     earliestEnd = history.world.now
-    awaitsRequest = history.world.loadInterval != nil
+    // A load that starts further on is replayed too, and would never let all requests finish.
+    awaitsRequest =
+      history.world.loadInterval != nil
+      || history.recordedCommands(after: history.step, upTo: history.end).contains {
+        if case .load = $0.command { true } else { false }
+      }
     let requests: [RequestName] = awaitsRequest ? history.world.pendingRequests : []
     pending = requests.isEmpty ? nil : Set(requests)
     awaitsNextRequest =

@@ -11,7 +11,6 @@ package struct RoundSummary: Sendable {
 
     package var first: RoundEvent { events[0] }
     package var nodes: [Principal] { events.compactMap(\.node).uniqued().sorted() }
-    package var digests: [Digest] { events.compactMap(\.digest).uniqued() }
 
     /// Returns those of the kinds that every node sent in the step of one of its events.
     package func kindsSent(among kinds: [Message.Kind]) -> [Message.Kind] {
@@ -132,12 +131,15 @@ package struct RoundSummary: Sendable {
       }
     }
     switch event.kind {
-    case .committed: return round.kind == .execution && !isImplied(by: .executed)
+    case .committed:
+      return round.kind == .execution && !isImplied(by: .executed) && !isImplied(by: .skipped)
     case .repeatedResend:
       return round.opening.trace[0].kind.messageWithID?.message.author == event.node
     case .withholding where event.roundKind == nil: return round.lacksMessages(withheldIn: event)
     case .withholding: return event.roundKind != .proposal || !isImplied(by: .proposal)
-    case .proposal: return round.kind == .proposal || event.step == round.opening.step
+    case .proposal:
+      return round.kind == .proposal || event.digest == Batch.null.digest
+        || event.step == round.opening.step
     case .executed: return true
     case .retransmission: return event.step == round.opening.step
     case .acceptance, .prepared, .tentativeExecution, .relay, .request, .requestArrival,

@@ -4,13 +4,15 @@ package import Simulation
 extension [Round] {
   /// Folds the least important rounds into the next ones, until at most `limit` are left.
   package func folded(to limit: Int, under configuration: Configuration) -> [Round] {
-    var (kinds, faultyKinds): (Set<Round.Kind>, Set<Round.Kind>) = ([], [])
+    var (counts, faultyKinds): ([Round.Kind: Int], Set<Round.Kind>) = ([:], [])
     var fates: Set<RoundSummary.Fate> = []
     var importances: [Int] = map { round in
       let isNewFault: Bool =
         round.networkFaults(under: configuration).count { fates.insert($0).inserted } > 0
         || round.showsMisbehaviour && faultyKinds.insert(round.kind).inserted
-      return round.kind.importance + (kinds.insert(round.kind).inserted ? 2 : 0)
+      let repeats: Int = counts[round.kind, default: 0]
+      counts[round.kind] = repeats + 1
+      return Swift.min(round.kind.importance, repeats > 1 ? 1 : .max) + (repeats == 0 ? 2 : 0)
         + (isNewFault ? 4 : 0)
     }
     var rounds: [Round] = self
@@ -53,9 +55,7 @@ extension Round {
       return event.kind == .rejection || event.kind == .withholding
         || event.sequence == opening.sequence && event.kind == opening.kind
           && event.digest != opening.digest
-        || event.trace.contains {
-          if case .violation = $0.kind { true } else { false }
-        }
+        || event.violatesInvariant
     }
   }
 }

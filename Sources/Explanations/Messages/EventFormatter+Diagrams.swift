@@ -9,7 +9,10 @@ extension EventFormatter {
     if diagram.isReadOnlyRequest, case .request(let client, let timestamp) = diagram.depictedPart {
       return "Read-only request \(timestamp.number) of \(client)"
     }
-    if case .wholeRequest = diagram.depictedPart {
+    var subject: MessageDiagram.Subject = diagram.depictedPart
+    if case .wholeRequest = subject, let only = diagram.onlySequence {
+      subject = only
+    } else if case .wholeRequest = subject {
       let clients: [Principal] = diagram.nodes.filter { node in
         diagram.arrows.contains { $0.to == node && $0.message.kind == .reply }
           || diagram.arrows.contains {
@@ -18,7 +21,7 @@ extension EventFormatter {
       }
       if clients.count > 1 { return "Requests of \(clients.names)" }
     }
-    return title(of: diagram.depictedPart)
+    return title(of: subject)
       + (diagram.columns.first?.kind == .read ? ", after a failed read" : "")
   }
 

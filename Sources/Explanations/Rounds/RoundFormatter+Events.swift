@@ -32,7 +32,7 @@ extension RoundFormatter {
       }
     }
     let (requests, view): (String, String) = (
-      names(group.digests), first.view.map(formatter.label) ?? ""
+      self.requests(of: group.events), first.view.map(formatter.label) ?? ""
     )
     let replies: [String] = group.kindsSent(among: [.reply]).map { _ in verb("reply", "replies") }
     let lastNumber: Int = group.events.compactMap(\.sequence).max()?.number ?? 0
@@ -50,7 +50,10 @@ extension RoundFormatter {
     case .repeatedReply: return ["\(verb("answer")) \(clientRequests(group))"]
     case .read: return ["\(verb("answer")) \(clientRequests(group)) without ordering"]
     case .proposal: return ["\(verb("propose")) \(proposals(group))"]
-    case .withholding: return ["\(verb("withhold")) \(first.message?.kind.pluralName ?? "")"]
+    case .withholding:
+      let kinds: [Message.Kind] = [first.message?.kind].compactMap(\.self)
+      let extent: String = group.kindsSent(among: kinds).isEmpty ? "" : " from some replicas"
+      return ["\(verb("withhold")) \(kinds.pluralNames)\(extent)"]
     case .rejection: return ["\(verb("reject")) \(rejectedMessage(first))"]
     case .acceptance:
       return ["\(verb("accept")) \(requests)"] + sends([.prepare, .prepareOk, .accepted])
@@ -64,6 +67,7 @@ extension RoundFormatter {
     case .executed where world.settings.executesTentatively && replies.isEmpty:
       return ["\(verb("commit")) \(requests)"]
     case .executed: return ["\(verb("execute")) \(requests)"] + replies
+    case .skipped: return ["\(verb("skip")) \(requests) as already executed"]
     case .rollback: return ["\(verb("roll")) back \(requests)"]
     case .result: return resultPhrases(group)
     case .timeout:
@@ -124,7 +128,7 @@ extension RoundFormatter {
       }
       return "conflicting requests at \(n.label): " + offers.joined(separator: ", and ")
     }
-    guard group.events.count <= 2 else { return names(group.digests) }
+    guard group.events.count <= 2 else { return self.requests(of: group.events) }
     return group.events.map {
       "\(names([$0.digest].compactMap(\.self))) at \($0.sequence?.label ?? "")"
     }.joinedAsList()

@@ -83,12 +83,20 @@ package final class RoundFormatter {
   }
 
   private var earlierClauses: [Clause] {
-    let groups: [RoundSummary.Group] = summary.groups.filter { $0.first.kind == .repeatedResend }
-    return (summary.earlierGroups + groups).map { group in
-      let text: String =
-        wholeClause(group) ?? "\(names(group.nodes)) \(phrases(group).joinedAsList())"
-      return ("before that, " + text, importance(of: group))
+    let resends: [RoundSummary.Group] = summary.groups.filter { $0.first.kind == .repeatedResend }
+    let changes: [RoundSummary.Group] = summary.earlierGroups.filter {
+      [.timeout, .newView].contains($0.first.kind)
     }
+    let viewCount: Int = Set(changes.map(\.first.view)).count
+    let listed: [RoundSummary.Group] = summary.earlierGroups.filter {
+      viewCount < 2 || ![.timeout, .newView].contains($0.first.kind)
+    }
+    let clauses: [Clause] =
+      (viewCount < 2 ? [] : [("\(viewCount) \(formatter.terms.view)s are tried", .viewChange)])
+      + (listed + resends).map {
+        (wholeClause($0) ?? "\(names($0.nodes)) \(phrases($0).joinedAsList())", importance(of: $0))
+      }
+    return clauses.map { ("in between, " + $0.text, $0.importance) }
   }
 
   /// A straggler from before the wait must not follow the words "after 2 s".
@@ -98,7 +106,7 @@ package final class RoundFormatter {
 
   private func importance(of group: RoundSummary.Group) -> Importance {
     switch group.first.kind {
-    case _ where group.isMain: .main
+    case _ where group.isMain || group.events.contains(where: \.violatesInvariant): .main
     case .proposal where summary.round.kind == .newView: .main
     case .timeout, .join, .newView, .command: .viewChange
     case .rejection, .rollback, .transfer, .retransmission, .result: .exception
@@ -151,7 +159,7 @@ package final class RoundFormatter {
     case .lacksProposal:
       "\(nodes.with("have", "has")) no proposal for \(opening.sequence?.label ?? "it")"
     case .lacks(let phase):
-      "\(nodes.with("have", "has")) not \(phase.name) \(names([opening.digest].compactMap(\.self)))"
+      "\(nodes.with("have", "has")) not \(phase.name) \(requests(of: [opening]))"
     case .crashedPrimary(let view):
       "\(nodes.names), the \(formatter.terms.primary) of \(formatter.label(view)), has crashed"
     case .falseReply(let result): "\(nodes.with("send")) the false result \(quoted(result))"
@@ -162,6 +170,22 @@ package final class RoundFormatter {
 
   func names(_ nodes: [Principal]) -> String {
     (nodes.count > 3 && nodes == world.machines.map(Principal.replica) ? "all " : "") + nodes.names
+  }
+
+  /// Names the events' requests, with their sequence numbers if the round has one request at several.
+  func requests(of events: [RoundEvent]) -> String {
+    let (digests, numbers): ([Digest], [SequenceNumber]) = (
+      events.compactMap(\.digest).uniqued(), events.compactMap(\.sequence).uniqued()
+    )
+    let all: [RoundEvent] = summary.round.events
+    guard
+      digests.contains(where: { digest in
+        Set(all.filter { $0.digest == digest }.map(\.sequence)).count > 1
+      })
+    else { return names(digests) }
+    return numbers.count > 3
+      ? "\(numbers.count) sequence numbers"
+      : "\(names(digests)) at seq \(numbers.sorted().map { "\($0.number)" }.joinedAsList())"
   }
 
   func names(_ digests: [Digest]) -> String {

@@ -190,9 +190,9 @@ struct DiagramPanel {
   ///
   /// The result is empty if the arrow is not a conflicting proposal, or is still in flight.
   private func requestLabelMarkup(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
-    guard let conflictingDigest = diagram.digestIfDisputed(of: arrow),
-      shape.deliveryOutcome != .inFlight,
-      arrow.message.kind.role(in: clusterRecording.formatter.protocol) == .propose
+    guard
+      let conflictingDigest = diagram.letteredDigest(
+        of: arrow, in: clusterRecording.formatter.protocol), shape.deliveryOutcome != .inFlight
     else { return "" }
     let name: String = clusterRecording.formatter.name(of: conflictingDigest)
     let centre: Point = shape.start.moved(towards: shape.end, by: 0.55)

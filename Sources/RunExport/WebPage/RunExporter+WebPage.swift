@@ -98,7 +98,8 @@ extension RunExporter {
 
   private static func template(for panel: DiagramPanel, id: String) -> String {
     let firstMessage: Message? = panel.diagram.arrows.first?.message
-    let title: String = firstMessage == nil ? "No messages" : panel.title
+    var title: String = firstMessage == nil ? "No messages" : panel.title
+    if case .wholeRequest = panel.diagram.depictedPart { title += ", from start to end" }
     // Until a request is proposed, its sequence number and view are not known.
     var titleBeforeProposal: String = title
     if case .sequence = panel.diagram.depictedPart, let firstMessage,

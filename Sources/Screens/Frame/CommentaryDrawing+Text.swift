@@ -14,14 +14,19 @@ extension CommentaryDrawing {
   /// A run that ends in a wait or in a needless message shows its last significant event instead.
   var headlineTexts: [String] {
     if let round = scene.shownRound { return round.sentences }
-    let hasEnded: Bool = history.recentEvents.last?.isEmpty == true || world.nextEvent == nil
+    let hasEnded: Bool =
+      history.recentEvents.last?.isEmpty == true || world.nextEvent == nil
+      || history.step == history.end && history.latestQuestion?.isAnswered == true
+        && history.recentEvents.last?.first?.kind.messageWithID?.message.kind == .reply
     guard hasEnded, world.step > 1, history.isCurrentStepHousekeeping else { return lastEventTexts }
     guard let events = history.lastSignificantEvents, let time = events.first?.time else {
       return lastEventTexts
     }
-    return Narrator(world).clauses(events).map {
+    let texts: [String] = Narrator(world).clauses(events).map {
       world.asSentence("at \(time.roundedSecondsText) s: \($0)")
     }
+    // What the cluster waits for now needs a second row more than an earlier event does.
+    return display.size.isEmpty ? texts : [firstFitting(display.size.columns - 2, texts)]
   }
 
   var lastEventTexts: [String] {

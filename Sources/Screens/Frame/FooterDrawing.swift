@@ -127,6 +127,8 @@ struct FooterDrawing: ClickableDrawing {
         (priority, order) = (binding.action == .dropAllCopies ? -25 : -60, 20)
       case .quiz where !questionHint.isEmpty: continue
       case .faultMenu: (priority, order) = (-28, -1)
+      case .outcome where model.window is OutcomeWindow || scene.teachingAids.answer != nil:
+        continue
       case .outcome: (priority, order) = (-29, 12)
       case .explainProgress: (priority, order) = (tab == .cluster ? -27 : -6, 13)
       case .replayWithoutCommand: (priority, order) = (tab == .cluster ? -26 : -5, 14)

@@ -119,11 +119,11 @@ extension KeyMap {
     .map(\.0)
   }
 
-  /// Suggests a letter key that is not in use; nil if none of the candidates is free.
+  /// Suggests a key that is not in use; nil if none of the candidates is free.
   ///
   /// The upper- and lower-case forms of `key` are tried first.
   func unboundKey(similarTo key: Key) -> Key? {
-    var letters = Array("AZEYUIOPDFGHJKXWBN")
+    var letters = Array("AZEYUIOPDFGHJKXWBN@$%")
     if case .character(let letter) = key {
       letters.insert(contentsOf: letter.uppercased() + letter.lowercased(), at: 0)
     }

@@ -26,7 +26,7 @@ struct LessonDrawing: Drawing {
         longestTexts: [text],
         detailLines: questionOrAssignmentLines)
     }
-    if let lesson = scene.lesson,
+    if let lesson = scene.lesson, scene.teachingAids.answer == nil,
       lesson.hasText || lesson.reachedStops.isEmpty || lesson.assignmentProgress != nil
         || scene.activeQuestion != nil
     {

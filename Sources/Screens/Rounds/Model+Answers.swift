@@ -5,9 +5,14 @@ internal import Simulation
 
 /// Plays the answer to a question with the keys of a lesson.
 extension Model {
+  /// A rule's demo that was opened for a question has no other use for them.
+  private var lessonKeepsItsKeys: Bool {
+    lesson != nil && !isPastLastStop && currentQuestion?.opensSession != true
+  }
+
   /// Whether the key for the next stop starts the open outcome's answer, which a lesson prevents.
   var offersAnswer: Bool {
-    window is OutcomeWindow && teachingAids.answer == nil && (lesson == nil || isPastLastStop)
+    window is OutcomeWindow && teachingAids.answer == nil && !lessonKeepsItsKeys
   }
 
   /// Whether the key for the next (1) or previous (-1) stop moves through an answer.
@@ -16,7 +21,7 @@ extension Model {
   func movesThroughAnswer(_ direction: Int) -> Bool {
     guard let answer = teachingAids.answer else { return direction > 0 && offersAnswer }
     return direction < 0 || answer.neighbour(1, of: history.step) != nil
-      || teachingAids.tour == nil && (lesson == nil || isPastLastStop)
+      || teachingAids.tour == nil && !lessonKeepsItsKeys
   }
 
   mutating func moveThroughAnswer(_ direction: Int) {

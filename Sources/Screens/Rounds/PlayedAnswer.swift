@@ -18,13 +18,15 @@ struct PlayedAnswer: Sendable {
   init(_ outcome: ShownOutcome, in model: Model) {
     let history: History = model.history
     let start: Int = model.startOfAnswer(askedAt: outcome.questionStep)
-    let rounds: [Round] = history.rounds(since: start).folded(
+    let all: [Round] = history.rounds(since: max(start - 1, 0))
+    let rounds: [Round] = all.filter { $0.lastStep > start }.folded(
       to: Self.maxStopCount - 2, under: history.world.configuration)
-    let events: [String] =
-      start == 0 ? [] : Narrator(history.world(at: start)).sentences(history.traceEvents(of: start))
+    let setUp: [String] =
+      all.first { $0.lastStep == start }.map { ShownRound($0, in: history).sentences } ?? []
     let words: String = model.currentQuestion?.words.escapingControlCharacters ?? ""
+    let title: String = words.isEmpty ? "What happens next?" : "What if: \(words)?"
     let question: [String] =
-      words.isEmpty ? events + ["What happens next?"] : ["What if: \(words)?"]
+      setUp.map { words.isEmpty ? "\($0) \(title)" : "\(title) \($0)" } + [title]
     stops =
       [ShownRound(step: start, sentences: question)] + rounds.map { ShownRound($0, in: history) }
       + [model.shownRound ?? ShownRound(step: history.step, sentences: [outcome.paragraphs[0]])]

@@ -35,7 +35,7 @@ extension Model {
   mutating func listQuestions() {
     let list: QuestionsWindow = QuestionsWindow(history)
     guard !list.titles.isEmpty else {
-      return showError("no question has been asked in this session")
+      return showNotice("no question has been asked in this session")
     }
     (window, isRunning) = (list, false)
   }

@@ -94,7 +94,7 @@ struct JumpWindow: ListWindow {
     return ListContent(
       title: "Jump to", lines: lines, selectedIndex: selectedIndex,
       detail: detail(items[selectedIndex], in: scene),
-      keyHints: "→: next  ←: previous  Esc: close")
+      keyHints: "\(scene.replica) selected  →: next  ←: previous  Esc: close")
   }
 
   private func countLabel(_ number: Int, _ width: Int, in scene: Scene) -> Span {

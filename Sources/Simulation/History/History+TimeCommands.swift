@@ -117,6 +117,11 @@ extension History {
     seek(matchingStep)
   }
 
+  /// Returns the latest step, up to the current one, that has one of these kinds of event.
+  package func lastStep(with targets: [NavigationTarget]) -> Int? {
+    targets.reduce(nil) { findStep(matching: $1, in: ($0 ?? 1)..<step + 1, isLast: true) ?? $0 }
+  }
+
   func validate(_ target: NavigationTarget) throws(CommandError) {
     switch target {
     case .at(let replica): try world.check(.replica(replica))

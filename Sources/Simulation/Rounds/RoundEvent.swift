@@ -6,7 +6,7 @@ package struct RoundEvent: Sendable {
   package enum Kind: Comparable, Sendable {
     case repeatedResend, retransmission, rollback, withholding, rejection
     case request, requestArrival, relay, repeatedReply, resend, checkpoint, proposal
-    case acceptance, tentativeExecution, prepared, committed, executed, read, transfer
+    case acceptance, tentativeExecution, prepared, committed, skipped, executed, read, transfer
     case viewChangeVote, join, timeout, viewEntry, newView, epoch, result, command
 
     /// Whether the event is a phase of one sequence number.
@@ -29,6 +29,9 @@ package struct RoundEvent: Sendable {
   /// The kind of round that the event belongs to; nil if it is only mentioned in passing.
   package internal(set) var roundKind: Round.Kind?
 
+  package var violatesInvariant: Bool {
+    trace.contains { if case .violation = $0.kind { true } else { false } }
+  }
   package var step: Int { source.step }
   package var message: Message? { source.kind.messageWithID?.message }
 
@@ -43,7 +46,7 @@ package struct RoundEvent: Sendable {
       case .proposal: .proposal
       case .acceptance, .viewEntry, .rejection: .acceptance
       case .prepared, .tentativeExecution: .prepared
-      case .committed, .executed, .read: .execution
+      case .committed, .skipped, .executed, .read: .execution
       case .result: .result
       case .timeout, .join: .viewChange
       case .viewChangeVote: .viewChangeVote

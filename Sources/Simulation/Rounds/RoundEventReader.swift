@@ -148,7 +148,15 @@ struct RoundEventReader {
       if phase == .prepared { return make(.prepared, n, digest, view: view) }
       if phase == .committed || phase == .chosen { return make(.committed, n, digest, view: view) }
       return leads(view) ? nil : make(.acceptance, n, digest, view: view)
-    case (.executedBatch(let n, let digest), _): return make(.executed, n, digest)
+    case (.executedBatch(let n, let digest), _):
+      let skips: [Bool] = trace.compactMap {
+        if case .observed(_, .executed(n, _, _, _, let isSkipped)) = $0.kind {
+          isSkipped
+        } else {
+          nil
+        }
+      }
+      return make(skips.isEmpty || skips.contains(false) ? .executed : .skipped, n, digest)
     case (.executedTentatively(let execution), _):
       return make(.tentativeExecution, execution.sequence, execution.batch.digest)
     case (.rolledBack(let execution), _):

@@ -9,6 +9,7 @@ struct RoundScanner {
     let kind: RoundEvent.Kind
     let view: View?
     let sequence: SequenceNumber?
+    let digest: Digest?
     let request: RequestName?
   }
 
@@ -40,6 +41,8 @@ struct RoundScanner {
     let pause: Int = world.now.microseconds - lastEventTime.microseconds
     // Timers that start together expire further apart the longer they run.
     if pause > max(shortestWait, (open?.wait?.microseconds ?? 0) / 8) { close() }
+    // A replica that catches up after a wait or a command gets rounds of its own.
+    if open == nil || open?.kind == .command { reached = [] }
     var opening: RoundEvent?
     var extendsRound: Bool = false
     for var event in reader.events(in: trace, world) {
@@ -50,7 +53,8 @@ struct RoundScanner {
       lastEventTime = world.now
       let isNew: Bool = reached.insert(
         Progress(
-          kind: event.kind, view: event.view, sequence: event.sequence, request: event.request)
+          kind: event.kind, view: event.view, sequence: event.sequence, digest: event.digest,
+          request: event.request)
       ).inserted
       if open == nil || open?.kind == .command || beginsRound(event, isNew: isNew),
         opening.map({ $0.kind < event.kind }) ?? true
@@ -58,8 +62,8 @@ struct RoundScanner {
         opening = event
       }
       extendsRound =
-        extendsRound || kind == open?.kind || event.sequence == followedSequence
-        || kind == .viewChange
+        extendsRound || kind == open?.kind || kind == .viewChange || event.violatesInvariant
+        || event.sequence == followedSequence ?? event.sequence
     }
     if let opening, let kind = opening.roundKind,
       kind != open?.kind || kind == .viewChange && opening.view != open?.opening.view

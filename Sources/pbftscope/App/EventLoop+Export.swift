@@ -33,7 +33,8 @@ extension EventLoop {
       file.write(result.text)
       try file.finish()
       model.showNotice(
-        "exported: \(path), \(result.summary)" + (result.warning.map { "; \($0)" } ?? ""))
+        "exported: \(path), \(result.summary)" + (result.warning.map { "; \($0)" } ?? "")
+          + (format == .html ? remarkOnEarlierQuestions : ""))
     } catch {
       model.showFileError((error as? FileError)?.message ?? "\(error)")
     }

@@ -10,6 +10,12 @@ extension EventLoop {
   /// Each earlier session keeps its journal open, and macOS allows 256 open files.
   private static let maxEarlierSessions: Int = 100
 
+  /// Warns that a file holds one session, if questions were asked before this one was opened.
+  var remarkOnEarlierQuestions: String {
+    earlierSessions.allSatisfy { $0.model.history.recordedQuestions.isEmpty }
+      ? "" : "; the earlier cluster's questions are not included"
+  }
+
   mutating func save(_ path: String) {
     let resolvedPath = SessionFile.absolutePath(of: path)
     do throws(FileError) {
@@ -18,7 +24,7 @@ extension EventLoop {
       overwritableFiles.record(resolvedPath)
       let stepCount = model.history.stepCount
       model.showNotice(
-        "saved: \(path), \(pluralised(stepCount, "step")); pbftscope \(shellQuoted(path)) opens it"
+        "saved: \(path), \(pluralised(stepCount, "step")); pbftscope \(shellQuoted(path)) opens it\(remarkOnEarlierQuestions)"
       )
     } catch {
       model.showFileError(error.message)

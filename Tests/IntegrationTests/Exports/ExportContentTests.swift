@@ -175,7 +175,7 @@ import Testing
       let screen = draw(model, Size(columns: 100, rows: 36)).text
       // The screen and the export differ for retransmissions, state transfers and requests that
       // have no sequence number yet, so skip those diagrams.
-      guard title.hasPrefix("Seq") || title.hasPrefix("Change"), !screen.contains("\n Request ")
+      guard title.hasPrefix("Seq") || title.hasPrefix("Change"), !screen.contains("\n Request")
       else { continue }
       #expect(screen.contains("\n \(title)"), "step \(frame[1]): \(title)")
       comparisonCount += 1

@@ -116,7 +116,7 @@ import Testing
     for line in try ManualPage("Tutorial").text.split(separator: "\n") {
       if line.hasPrefix("Press ") {
         keys += ManualPage.codeSpans(line.prefix { $0 != "." }).map {
-          ["→": "right", "↓": "down", "Enter": "enter"][$0] ?? $0
+          ["→": "right", "↓": "down", "Enter": "enter", "Space": "space"][$0] ?? $0
         }
       } else if let name = line.firstMatch(of: #/pictures\/(.+)\.svg/#)?.output.1 {
         screenshotCount += 1

@@ -53,11 +53,11 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
     ),
     (
       "back vieww",
-      "line 1, column 6: \"vieww\" is not a kind of event; did you mean \"view\"? (expected a number of steps, a time such as 500ms, until and a condition, or a kind of event: phase, event, view, refusal, violation, checkpoint, fault, timeout, note, at, change)"
+      "line 1, column 6: \"vieww\" is not a kind of event; did you mean \"view\"? (expected a number of steps, a time such as 500ms, until and a condition, or a kind of event: phase, round, event, view, refusal, violation, checkpoint, fault, timeout, note, at, change)"
     ),
     (
       "next",
-      "line 1, column 5: the line ends too early (expected a kind of event: phase, event, view, refusal, violation, checkpoint, fault, timeout, note, at, change)"
+      "line 1, column 5: the line ends too early (expected a kind of event: phase, round, event, view, refusal, violation, checkpoint, fault, timeout, note, at, change)"
     ),
     ("next at R9", "line 1, column 9: there is no replica R9; the replicas are R0, R1, R2, R3"),
     (

@@ -53,7 +53,7 @@ import Testing
     ("key Esc quit", 5, #""Esc" is not a key that can be bound"#), ("key F13 quit", 5, "F2 to F12"),
     ("key x drop\nkey x step", 5, "x is already bound on line 1"),
     ("theme mono\ntheme light", 1, "theme is already set on line 1"),
-    ("key k up", 5, "k was the only key for state (expected a line such as `key Z state`)"),
+    ("key k up", 5, "k was the only key for state (expected a line such as `key @ state`)"),
     ("theme \"light", 7, "this quotation mark is never closed"),
     ("t\u{0}heme", 2, "the control character U+0000 is not allowed"),
   ])

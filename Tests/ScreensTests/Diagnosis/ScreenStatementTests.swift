@@ -161,7 +161,7 @@ private let request = "request alice append x a"
   func `the screen says what is true`(
     script: String, keys: String, present: [String], absent: String
   ) throws {
-    let text = try ScreenDriver(playing: script, keys: keys).text
+    let text = try ScreenDriver(playing: script, keys: keys).withCards.text
     #expect(present.allSatisfy(text.containsWords) && !text.containsWords(absent), "\(text)")
   }
 

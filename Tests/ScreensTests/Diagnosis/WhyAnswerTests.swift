@@ -105,6 +105,6 @@ private let request = "request alice append x a"
     var driver = try ScreenDriver(
       playing: "crash R1; crash R2; crash R3; \(request); run 500ms", keys: "y enter esc")
     driver.command("run 10s")
-    driver.expect("alice got the result")
+    driver.expect("alice got \"a\"")
   }
 }

@@ -155,7 +155,7 @@ import Testing
   @Test func `a timer's countdown bar shrinks gradually while playback waits for a timeout`()
     throws
   {
-    var driver = try ScreenDriver("", "crash R0", "run 1200ms")
+    var driver = try ScreenDriver("", "crash R0", "run 1200ms").withCards
     driver.model.preferences.showsAnimations = true
     driver.type(" ")
     var barLengths: [Int] = []

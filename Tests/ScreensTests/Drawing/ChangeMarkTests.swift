@@ -8,7 +8,7 @@ import Testing
   @Test func `receiving a PREPARE highlights the replica's new log line and nothing else`()
     throws
   {
-    let screen = try ScreenshotState.request.driver().render(80, 24)
+    let screen = try ScreenshotState.request.driver().withCards.render(80, 24)
     #expect(
       screen.replicaPaneRegions(4).map(screen.newLogLines) == [["← PREPARE A R1"], [], [], []])
     #expect(screen.changeMarks.isEmpty)

@@ -140,6 +140,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   private static func highlightedLogLines(_ model: Model) -> [String] {
     var model = model
     _ = model.update(.key(.character("C")))
+    model.display.wantsCards = true
     let screen = draw(model, Size(columns: 100, rows: 28))
     return screen.replicaPaneRegions(4).flatMap { screen.newLogLines(in: $0) }
   }

@@ -203,7 +203,7 @@ import Testing
   @Test func `the header describes a network partition in the syntax of the partition command`()
     throws
   {
-    var driver = try ScreenDriver()
+    var driver = try ScreenDriver().withCards
     driver.command("partition R0 R1 alice bob | R2 R3")
     #expect(driver.render(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))
     driver.command("heal")

@@ -11,7 +11,7 @@ import Testing
   func `the equivocation shortcut makes the primary assign one sequence number to two requests`()
     throws
   {
-    var driver = try ScreenDriver("")
+    var driver = try ScreenDriver("").withCards
     driver.type("e")
     #expect(driver.shows("equivocate R0; request bob append x 2"))
     #expect(
@@ -95,7 +95,7 @@ import Testing
   func `when the primary equivocates, the screen explains why a prepared request cannot commit`(
     _ tab: String
   ) throws {
-    var driver = try ScreenDriver("")
+    var driver = try ScreenDriver("").withCards
     driver.type(tab + "e")
     driver.press(.right, times: 14)
     let phase: String = tab == "D" ? "log: prepared" : "own log: prepared"

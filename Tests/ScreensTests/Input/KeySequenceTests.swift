@@ -176,7 +176,7 @@ import Testing
     driver.press(.character(" "))
     #expect(driver.shows("2/3 The primary proposes it. Look at R0."))
     driver.press(.character(" "))
-    #expect(driver.shows("3/3 Done.") && driver.shows("got the result"))
+    #expect(driver.shows("3/3 Done.") && driver.shows("alice got \"a\""))
     driver.press(.character(" "))
     #expect(driver.shows("the lesson is over"))
     driver.press(.backspace)

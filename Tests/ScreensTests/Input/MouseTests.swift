@@ -33,7 +33,7 @@ import Testing
 
   @Test func `clicking a key hint in the footer has the same effect as pressing the key`() throws {
     var driver = try ScreenDriver()
-    driver.resize(120, 24)
+    driver.resize(140, 24)
     let step = driver.model.history.step
     driver.click(try #require(driver.firstPosition(of: "step", row: 23)))
     #expect(driver.model.history.step == step + 1)

@@ -31,11 +31,11 @@ import Testing
     var pressCount = 0
     // Each press of the `]` key jumps to the next phase. The last press stops where the client
     // accepts the result.
-    while !driver.shows("got the result"), pressCount < 20 {
+    while !driver.shows("alice got"), pressCount < 20 {
       driver.press(.character("]"))
       pressCount += 1
     }
-    #expect(driver.shows("alice got the result \"a\""), "\(pressCount) times ]:\n\(driver.text)")
+    #expect(driver.shows("alice got \"a\""), "\(pressCount) times ]:\n\(driver.text)")
     for index in 0..<4 { #expect(replica(driver, index).lastExecuted == SequenceNumber(1)) }
     #expect(driver.text.split(separator: "executed ✓").count == 5, "\(driver.text)")
     driver.press(.character("]"))
@@ -139,7 +139,7 @@ import Testing
   @Test func `the fault menu can make R0 propose one request to R1 and R2, and another to R3`()
     throws
   {
-    var driver = try ScreenDriver()
+    var driver = try ScreenDriver().withCards
     #expect(driver.shows("b what if"))
     try driver.ask("bdeceive")
     #expect(driver.shows(": equivocate R0 alice/1>R1,R2 bob/1>R3; request bob"))

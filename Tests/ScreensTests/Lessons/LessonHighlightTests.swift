@@ -34,7 +34,7 @@ import Testing
     ("point R2 watermarks", "[ ] h=0 H=10"), ("point R2 seq 1", "A 1 A executed ✓"),
     ("point alice", "alice got the result \"a\" ✓"), ("point carol", "carol has sent nothing"),
     ("point safety", "safe ✓"),
-    ("point sent PREPARE", "9 PREPARE"), ("crash R3\npoint R3 view", "view 0"),
+    ("point sent PREPARE", "prepare • • • • •"), ("crash R3\npoint R3 view", "view 0"),
     ("big on\npoint R0 values", "x = a"), ("show network\npoint R1 values", "x = a"),
     ("show diagram\npoint sent REQUEST alice>*", "request ►"),
     ("show quorums 2\npoint R1 prepared 2", "1 of 2"),

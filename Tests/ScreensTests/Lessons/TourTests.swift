@@ -15,8 +15,8 @@ import Testing
   @Test func `each of the tour's five steps is completed by following its instruction`() throws {
     var driver = try startTour()
     for (keys, instruction) in [
-      ("", "1/5 Press b"), ("b", "1/5"), ("enter", "2/5 Press →"), ("right", "3/5 Press O"),
-      ("O", "4/5"), ("y", "5/5 Press U"),
+      ("", "1/5 Press b"), ("b", "1/5"), ("enter", "2/5 Press Z"), ("Z", "3/5 Press O"),
+      ("O", "4/5"), ("space space", "2/10"), ("y", "5/5 Press U"),
     ] {
       driver.pressKeys(keys)
       #expect(driver.shows(instruction), "\(driver.text)")

@@ -31,7 +31,7 @@ struct LogGridTests {
   }
 
   @Test func aLaggingReplicaHasItsOwnWindowAndThenAFetchedState() throws {
-    var driver = try lagging()
+    var driver = try lagging().withCards
     #expect(driver.logGrid[5] == ["░", "░", "░", "□"])
     #expect(driver.logGrid[9] == ["I▂", "I▂", "I▂", "I▂"])
     driver.expect("7 behind h=0 H=10", "h=5 H=15", "8 H pre-prepared")
@@ -111,7 +111,7 @@ struct LogGridTests {
 
   @Test(arguments: [("", 8), ("\\ \\", 9), ("| | |", 6), ("| | esc", 8), ("D up C", 7)])
   func everyTabOpensOnTheSameSequenceNumber(keys: String, n: Int) throws {
-    var driver = try lagging()
+    var driver = try lagging().withCards
     driver.pressKeys("1 " + keys)
     #expect(driver.words(of: "R1").contains("┃\(n) "))
     for (key, text) in [

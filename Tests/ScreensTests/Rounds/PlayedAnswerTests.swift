@@ -95,6 +95,11 @@ import Testing
 
   @Test func `a run that ends in a wait shows its last significant event`() throws {
     try ScreenDriver("", "run 5s").expect("At 0.37 s: alice receives REPLY from R0 and accepts")
+    #expect(try !ScreenDriver("", "crash R0", "crash R1", "run 200s").shows("Time passes"))
+    var driver = try ScreenDriver("")
+    driver.type("cOYY")
+    driver.press(.end)
+    driver.expect("accepts the result")
   }
 
   @Test func `a forged request is marked, and keeps its letter`() throws {

@@ -64,6 +64,7 @@ import Testing
     ("c1c", "n=7", "R1, the primary of view 1, has crashed"),
     ("bwrong repl\n", "", "send the false result \"LIE\""),
     (":misbehave R0 invent-request\n", "", "R0 proposes the forged A at seq 1."),
+    ("bproposes twice\n", "", "at seq 2 as already executed"), ("cO␛c", "", "R0 executes A"),
     (":cut COMMIT *>*\n", "", "more views, up to view"),
     ("c", "protocol=vr", "R2 sends its DO-VIEW-CHANGE for view 1."),
     ("c", "protocol=paxos", "R2 sends its PROMISE for ballot 1.1."),

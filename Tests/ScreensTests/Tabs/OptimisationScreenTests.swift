@@ -41,6 +41,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("tentative=on reads=fast", "cut COMMIT *>*", "run 500ms")
+      .withCards
     driver.command("request bob get x")
     driver.command("run 200ms")
     for text in [
@@ -86,7 +87,7 @@ import Testing
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
     #expect(
       driver.shows("via DECIDED") && screenText(afterTyping: "3z", driver).contains("via DECIDED"))
-    #expect(screenText(afterTyping: "D", driver).containsWords("commit reply decided"))
+    #expect(screenText(afterTyping: "D", driver).containsWords("commit reply 0.9s decided"))
     #expect(
       screenText(afterTyping: "3Q", driver).containsWords(
         "R3 has executed seq 1 after f + 1 matching DECIDED"))
@@ -181,7 +182,8 @@ import Testing
       driver.command(line)
     }
     let text = screenText(afterTyping: "", driver, 120, 36)
-    #expect(text.containsWords("read reply request pre-prepare prepare commit & reply"), "\(text)")
+    #expect(
+      text.containsWords("read reply 0.9s resend pre-prepare prepare commit & reply"), "\(text)")
     #expect(text.contains("after a failed read") && text.contains("6 message delays"))
   }
 
@@ -233,6 +235,7 @@ import Testing
     throws
   {
     let driver = try ScreenDriver("n=\(n) " + Self.allOptimisations, "crash R1", "run 450ms")
+      .withCards
     #expect(
       driver.shows("● digests only") && screenText(afterTyping: "N", driver).contains("alice dig"))
     let text = screenText(afterTyping: "Q", driver)
@@ -248,7 +251,7 @@ import Testing
   }
 
   @Test func `a link that blocks only one message type is labelled with that type`() throws {
-    var driver = try ScreenDriver("", "cut COMMIT *>* v0", "rule join-weak off")
+    var driver = try ScreenDriver("", "cut COMMIT *>* v0", "rule join-weak off").withCards
     #expect(driver.text.ranges(of: "COMMITs cut").count == 5, "\(driver.text)")
     driver.command("cut R0>R1")
     #expect(

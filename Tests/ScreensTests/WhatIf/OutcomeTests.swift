@@ -229,11 +229,18 @@ import Testing
     #expect(driver.text.contains(#/(?s)Rule execute-in-order.*Last event:/#), "\(driver.text)")
   }
 
+  @Test func `an outcome ends although a load starts further on`() throws {
+    var driver = try ScreenDriver("", "load 100ms", "step 20", "goto 1")
+    driver.type("O")
+    driver.expect("result")
+    #expect(driver.model.shownOutcome?.outcome.ending == .settled)
+  }
+
   @Test func `a wrong result is not ticked`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("bsame wrong\nO")
     driver.press(.escape)
-    driver.expectPhrases(["alice got the result \"LIE\" ✗"])
+    driver.expectPhrases(["alice got \"LIE\" ✗"])
   }
 
   @Test func `the remedy leads to the next outcome`() throws {
@@ -287,7 +294,7 @@ import Testing
   @Test func `the tour does not ask for an outcome that is already shown`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("Ib\nO")
-    driver.expectPhrases(["4/5 The outcome says"])
+    driver.expectPhrases(["4/5 Press space to play"])
   }
 
   @Test func `a jump that finds nothing says what happens instead, and stays put`() throws {

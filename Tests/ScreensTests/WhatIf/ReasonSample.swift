@@ -189,7 +189,12 @@ struct ReasonSample: CustomTestStringConvertible {
       ]),
     Self(
       "untrue-forgery-rejected", "request alice append x a; forge R0>R1 COMMIT v0 n1 bogus",
-      [("O", ["makes up one COMMIT, but R1, R2 and R3 are a quorum"], ["R1 rejects"])]),
+      [
+        (
+          "O", ["makes up one COMMIT, but R1, R2 and R3 are a quorum"],
+          ["R1 rejects one", "R1 rejects COMMIT"]
+        )
+      ]),
     Self(
       "untrue-old-timestamp",
       "request alice append x a; misbehave bob old-timestamps; request bob append x 2",

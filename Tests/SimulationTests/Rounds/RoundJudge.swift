@@ -23,7 +23,7 @@ struct RoundJudge {
   func checkSentence(_ sentence: String) {
     for part in sentence.dropLast().split(separator: "; ") {
       let clause = String(
-        part.replacing(#/^After [\d.]+ m?s, |^before that, |the forged /#, with: ""))
+        part.replacing(#/^After [\d.]+ m?s, |^in between, |the forged /#, with: ""))
       if let match = clause.wholeMatch(
         of: #/(one|\d+) (\S+).* (?:is|are) (lost|held back|delayed)/#)
       {
@@ -170,10 +170,16 @@ struct RoundJudge {
         hasSameFate && events[0].time == arrow.sendTime && last.kind.recipient == arrow.to
           && last.kind.messageWithID?.message.kind == arrow.message.kind)
       guard isWhole, let column = diagram.column(of: arrow) else { continue }
-      check("heading", diagram.columns[column].kind == arrow.message.kind)
+      check(
+        "heading",
+        diagram.columns[column].kind
+          == (arrow.message.replyKind == .tentative ? .commit : arrow.message.kind))
       if arrow.status.hasArrived { arrivals[last.step] = arrow }
       if let cause = arrivals[events[0].step] {
-        check("order", diagram.endColumn(of: cause) ?? .max <= column)
+        check(
+          "order",
+          diagram.span(of: cause, on: .phases).upperBound
+            <= diagram.span(of: arrow, on: .phases).lowerBound)
       }
     }
     for (index, column) in diagram.columns.enumerated() {

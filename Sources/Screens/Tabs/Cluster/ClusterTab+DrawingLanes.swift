@@ -75,7 +75,7 @@ extension ClusterDrawing {
     return ScreenPart(isDetailed ? "\(id)" : "lane of \(id)", area, hitTest: { _ in .replica(id) })
     {
       let lines: [[Span]] =
-        isDetailed ? laneLines(id, area.size) : [[scene.nameLabel(id, width: area.columns)]]
+        isDetailed ? laneLines(id, area.size) : [[scene.title(id, width: area.columns)]]
       scene.putLines(&$0, lines, in: area)
     }
   }
@@ -83,6 +83,9 @@ extension ClusterDrawing {
   private func clientLabel(_ client: Client, width: Int) -> [Span] {
     let short: [Span] = clientLine(client, isLong: false)
     guard client.outstandingRequest == nil, let reply = client.lastAcceptedReply else {
+      if world.hasOnlyDigests(at: client) {
+        return [short[0], Span("has digests only", Style(.notice))]
+      }
       return firstFitting(width, [short, short.dropLast()])
     }
     let result: Span = Span("got \"\(reply.result)\" ", Style(.client))
@@ -115,8 +118,15 @@ extension ClusterDrawing {
         ? Span($0.text.trimmed, $0.style) : $0
     }
     let progress: SequenceProgress = world.progress(of: n, at: id)
-    guard scene.equivocatedRequests(at: n, by: id).isEmpty, let votes = progress.votes else {
-      return line
+    guard scene.equivocatedRequests(at: n, by: id).isEmpty else { return line }
+    let voted: [Digest] = world.conflictingVotes(of: id, at: n).compactMap(\.self).uniqued()
+    guard voted.isEmpty else {
+      return ["votes for "]
+        + voted.map { [scene.colouredLetter($0, padded: false)] }.joined(separator: [" and "])
+    }
+    guard let votes = progress.votes else {
+      let detail: Span = scene.replicaStatusLabel(n, at: id, width: width - line.columns - 1)
+      return firstFitting(width, [line + [" ", detail], progress.detail == nil ? line : [detail]])
     }
     if progress.phase == .prePrepared, progress.detail == nil, progress.earlierView == nil {
       line[line.count - 1].text = "pre-prep."

@@ -21,11 +21,19 @@ extension DiagramDrawing {
     scene.totalReplicaCount > 5 && world.supports(.certificates)
   }
 
+  /// The replica whose votes a large cluster shows: the selected one, unless it has crashed.
+  var voter: ReplicaID {
+    world.isCrashed(scene.replica) ? world.correctReplicas.first ?? scene.replica : scene.replica
+  }
+
+  /// In ASCII, the ellipsis is also the line of a crashed replica.
+  var foldMark: Unicode.Scalar { glyphs.isASCII ? "#" : glyphs.ellipsis }
+
   /// Returns the full line segment of an arrow; nil if the arrow is not drawn.
   private func segment(
     of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) -> Segment? {
-    let selectedNode: Principal = .replica(scene.replica)
+    let selectedNode: Principal = .replica(voter)
     let isHidden: Bool =
       showsOnlySelectedReplicaVotes && arrow.from != selectedNode && arrow.to != selectedNode
       && [.prepare, .commit, .checkpoint, .viewChange].contains(arrow.message.kind)
@@ -50,7 +58,7 @@ extension DiagramDrawing {
     }
     // A letter halfway along its arrow would seem to be meant for another replica.
     let hasLetter: Bool =
-      diagram.digestIfDisputed(of: arrow) != nil && arrow.message.proposedBatch != nil
+      diagram.letteredDigest(of: arrow, in: settings.protocol) != nil
     let start: Double = hasLetter ? 0.85 : 0.45
     return start + (0.95 - start) * fraction
   }
@@ -120,10 +128,20 @@ extension DiagramDrawing {
             Span(text(glyphs.delivery.inFlightMarker), Style(.focus, .reverse))
           ))
       }
-      if let conflictingDigest, arrow.message.kind.role(in: settings.protocol) == .propose {
-        symbols.append(
-          (3, segment.cell(at: extent), scene.colouredLetter(conflictingDigest, padded: false)))
+      if let digest = diagram.letteredDigest(of: arrow, in: settings.protocol) {
+        // The letter leaves room for the mark of a message that has not been accepted.
+        let letter: Span = scene.colouredLetter(digest, padded: false)
+        let shift: Int = letter.columns - (extent == 1 && status != .rejected ? 1 : 0)
+        let cell: Position = segment.cell(at: status == .rejected ? 0.85 : extent)
+        symbols.append((3, Position(x: max(cell.x - shift, segment.start.x), y: cell.y), letter))
       }
+    }
+    for withheld in diagram.withheld {
+      guard let y = layout.y(withheld.node),
+        let other = diagram.arrows.first(where: { $0.id == withheld.besideArrow })
+      else { continue }
+      let x: Int = layout.x(diagram.span(of: other, on: display.diagramAxis).lowerBound)
+      symbols.append((3, Position(x: x, y: y), .symbol(scene.glyph(of: .withheld), .fault)))
     }
     for symbol in symbols.sorted(by: { $0.rank < $1.rank })
     where symbol.cell.x + symbol.span.columns <= layout.plotRegion.endX {

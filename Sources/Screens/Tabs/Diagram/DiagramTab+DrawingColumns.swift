@@ -97,7 +97,7 @@ extension DiagramDrawing {
       }
       guard case .folded = column.content else { continue }
       for y in rows {
-        buffer.put([.symbol(glyphs.ellipsis, .plain.bold)], at: Position(x: x, y: y))
+        buffer.put([.symbol(foldMark, .plain.bold)], at: Position(x: x, y: y))
       }
     }
   }

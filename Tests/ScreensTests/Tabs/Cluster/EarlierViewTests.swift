@@ -9,7 +9,7 @@ import Testing
   /// Returns a driver in which R1 pre-prepared request A in view 1, R2 did so in view 2, and R3 in
   /// the current view 3.
   private func driver() throws -> ScreenDriver {
-    var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*")
+    var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*").withCards
     driver.pressKeys(") ) )")
     return driver
   }
@@ -45,7 +45,8 @@ import Testing
     _ protocolName: String, _ phase: String, _ expectedViewText: String
   ) throws {
     let driver = try ScreenDriver(
-      "protocol=\(protocolName)", "run until R1 \(phase) 1", "crash R0", "fire R1 view-change")
+      "protocol=\(protocolName)", "run until R1 \(phase) 1", "crash R0", "fire R1 view-change"
+    ).withCards
     #expect(
       driver.words(of: "R1").contains(expectedViewText)
         && !driver.words(of: "R2").contains(expectedViewText),

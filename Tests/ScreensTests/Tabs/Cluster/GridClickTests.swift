@@ -36,7 +36,7 @@ import Testing
   func `clicking a phase in a replica's pane opens the Why window for that replica`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var driver = try ScreenshotState.request.driver()
+    var driver = try ScreenshotState.request.driver().withCards
     driver.resize(columns, rows)
     for id in driver.model.world.machines {
       driver.press(.escape, .character("C"))
@@ -87,7 +87,7 @@ import Testing
   func `clicking a message in a replica's pane selects the replica; clicking again shows details`()
     throws
   {
-    var driver = try ScreenshotState.request.driver()
+    var driver = try ScreenshotState.request.driver().withCards
     driver.resize(100, 28)
     driver.press(.character("0"))
     let buffer = driver.render(100, 28)

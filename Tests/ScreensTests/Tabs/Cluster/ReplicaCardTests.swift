@@ -113,6 +113,7 @@ import Testing
     driver.type("#")
     driver.resize(120, 36)
     let height = driver.lines(of: "R1").count
+    driver.type("/")
     #expect(driver.words(of: "network").contains("PREPARE B"))
     driver.type("/")
     #expect(

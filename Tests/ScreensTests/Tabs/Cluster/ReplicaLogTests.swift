@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `A replica's log` {
   @Test func `a replica's log shows a repeated message as one line with a count`() throws {
-    var driver = try ScreenDriver("", "fire R2 view-change", "run 10s")
+    var driver = try ScreenDriver("", "fire R2 view-change", "run 10s").withCards
     #expect(driver.text.ranges(of: #/VIEW-CHANGE (R2|v1) x\d/#).count == 4, "\(driver.text)")
     #expect(driver.text.ranges(of: "VIEW-CHANGE").count == 4, "\(driver.text)")
     driver.pressKeys("2 z")
@@ -59,9 +59,9 @@ import Testing
   }
 
   @Test func `a replica's log says why a message was rejected, for example "old view"`() throws {
-    var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*")
+    var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*").withCards
     driver.pressKeys(") ) )")
     #expect(driver.words(of: "R1").contains("old view"), "\(driver.text)")
-    try ScreenDriver("", "fire R2 view-change", "run 1s").expect("changing view")
+    try ScreenDriver("", "fire R2 view-change", "run 1s").withCards.expect("changing view")
   }
 }

@@ -31,14 +31,16 @@ import Testing
     _ cluster: String, _ headings: String
   ) throws {
     var driver = try ScreenDriver(cluster, "crash R0", "run 3200ms")
-    driver.type("D")
+    driver.pressKeys("D up")
     #expect(driver.words(of: "page").hasPrefix(headings))
+    driver.press(.escape)
     driver.command("run until alice/1 accepted")
+    driver.press(.up)
     #expect(driver.shows("Seq 1 in"))
     driver.press(.up)
     #expect(driver.words(of: "page").hasPrefix(headings))
     driver.press(.escape)
-    #expect(driver.shows("Seq 1 in"))
+    #expect(driver.shows("Request 1 of alice"))
   }
 
   @Test func `a checkpoint adds a column to the diagram`() throws {

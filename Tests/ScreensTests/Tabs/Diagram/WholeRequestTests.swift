@@ -33,6 +33,29 @@ import Testing
       "\(driver.text)")
   }
 
+  @Test func `a restarted replica catches up in columns of its own, with its quorums`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("cO␛cO")
+    let (diagram, node) = (driver.model.shownDiagram, Principal.replica(ReplicaID(0)))
+    let outage = diagram.span(of: try #require(diagram.outages.first), on: .phases)
+    let received = diagram.arrows.filter { $0.to == node && $0.status.hasArrived }
+    #expect(received.count { $0.message.kind == .commit } >= 2)
+    for arrow in received + diagram.arrows.filter({ $0.from == node }) {
+      #expect(diagram.span(of: arrow, on: .phases).upperBound > outage.upperBound)
+    }
+    for arrow in diagram.arrows where arrow.status == .lost(.crashed) {
+      #expect(diagram.span(of: arrow, on: .phases).lowerBound < outage.upperBound)
+    }
+  }
+
+  @Test func `it says what a Byzantine replica or a large cluster leaves out`() throws {
+    var (small, large) = (try ScreenDriver(""), try ScreenDriver("n=7"))
+    small.type("eZZZ")
+    small.expect("= withheld")
+    large.type("c1cOD")
+    large.expect("only votes to or from R2")
+  }
+
   @Test func `at 80x24 its labels stand in for the cards`() throws {
     var driver = try ScreenDriver("")
     driver.type("cZZZZZ")

@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test func `a digest that matches no request is shown as "made-up", not in hexadecimal`() throws {
-    var driver: ScreenDriver = try ScreenDriver("")
+    var driver: ScreenDriver = try ScreenDriver("").withCards
     driver.pressKeys("2 e right right")
     driver.expect("→ PREPARE made-up")
     driver.pressKeys("Q")

@@ -110,7 +110,9 @@ extension ViewChangeTabTests {
             driver.resize(columns, rows)
             let text = driver.render(columns, rows).text
             #expect(text.contains("NEW-VIEW (O)"), "n = \(replicaCount), \(columns)x\(rows)")
-            #expect(text.contains("Time passes."), "n = \(replicaCount), \(columns)x\(rows)")
+            #expect(
+              text.contains(#/At [\d.]+ s: |Time passes/#),
+              "n = \(replicaCount), \(columns)x\(rows)")
           }
         }
       }

@@ -1,0 +1,113 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+extension DiagramDrawing {
+  /// Returns the diagram's title, followed by as much of its legend as fits in `width`.
+  ///
+  /// With `prefersLegend`, the legend is terse, and comes first unless there are other requests.
+  func diagramCaption(
+    _ diagram: MessageDiagram, _ layout: DiagramLayout, width: Int, prefersLegend: Bool = false
+  )
+    -> [Span]
+  {
+    let isTitleLast: Bool =
+      prefersLegend && world.lastSequence.number <= max(diagram.digests.count, 1)
+    var captionParts: [[Span]] = [[Span(formatter.title(of: diagram), .plain.bold)]]
+    if diagram.arrows.isEmpty, scene.cursor.sequence != nil {
+      captionParts.append([
+        Span("no message about it in the last few hundred steps", Style(.notice))
+      ])
+    }
+    if let forged = diagram.digests.first(where: world.forgedDigests.contains) {
+      captionParts.append([scene.colouredLetter(forged), Span(" is forged", .fault)])
+    } else if diagram.digests.count > 1, prefersLegend {
+      captionParts.append([
+        Span("dashed = ", .muted), scene.colouredLetter(diagram.digests[1], padded: false),
+      ])
+    } else if diagram.digests.count > 1 {
+      captionParts.append([
+        Span("conflict: ", .fault), scene.colouredLetter(diagram.digests[0]), " against ",
+        scene.colouredLetter(diagram.digests[1]), " (dashed)",
+      ])
+    }
+    if showsOnlySelectedReplicaVotes {
+      captionParts.append([Span("only votes to or from \(voter)", .muted)])
+    }
+    let hiddenClientCount: Int = diagram.clients.count { layout.y($0) == nil }
+    let hiddenReplicaCount: Int = diagram.nodes.count - layout.nodes.count - hiddenClientCount
+    if hiddenClientCount > 0 {
+      captionParts.append([Span(pluralised(hiddenClientCount, "more client"), .muted)])
+    }
+    if hiddenReplicaCount > 0 {
+      captionParts.append([
+        Span(
+          "\(hiddenReplicaCount) more replicas: \(scene.keyLabel(.nextPane)) selects",
+          .muted)
+      ])
+    }
+    let replies: [Reply] = diagram.arrows.compactMap {
+      if case .reply(let reply) = $0.message { reply } else { nil }
+    }
+    if replies.contains(where: { $0.kind == .tentative }) {
+      captionParts.append([Span("tentative replies", Style(.client))])
+    }
+    if replies.contains(where: \.isDigest) {
+      captionParts.append([
+        Span(Scene.digestReplyMark, Style(.client, .bold)), Span(" = digest reply", .muted),
+      ])
+    }
+    for (status, word) in Self.statusesWithSymbols
+    where diagram.arrows.contains(where: { $0.status.category == status }) {
+      captionParts.append([
+        Span(text(scene.glyph(of: status)), scene.style(of: status, .plain)),
+        Span(" = \(word)\(prefersLegend ? "" : " message")", .muted),
+      ])
+    }
+    if !diagram.withheld.isEmpty {
+      captionParts.append([
+        .symbol(scene.glyph(of: .withheld), .fault), Span(" = withheld", .muted),
+      ])
+    }
+    if diagram.arrows.contains(where: \.followsTimeout) {
+      captionParts.append([
+        Span(Self.timeoutMark, Style(.notice, .bold)), Span(" = timeout", .muted),
+      ])
+    }
+    if display.diagramAxis == .phases,
+      diagram.columns.contains(where: { $0.content.waitingTime != nil })
+    {
+      captionParts.append([.symbol(glyphs.dashedVertical, Style(.notice)), Span(" = wait", .muted)])
+    }
+    let folded: [String] = formatter.foldedHeadings(of: diagram)
+    if !folded.isEmpty {
+      let used: Int = captionParts.dropFirst(isTitleLast ? 1 : 0).reduce(4) {
+        $0 + $1.columns + 3
+      }
+      let meaning: String = firstFitting(
+        width - used, [folded.joined(separator: ", "), "folded rounds", "folded"])
+      captionParts.append([Span(text(foldMark)), Span(" = " + meaning, .muted)])
+    }
+    if diagram.arrows.contains(where: { $0.status.category == .inFlight }) {
+      captionParts.append([
+        Span(text(glyphs.delivery.inFlightMarker)), Span(" = in flight", .muted),
+      ])
+    }
+    if display.diagramAxis == .time {
+      let kinds: [Message.Kind] =
+        diagram.columns.compactMap(\.kind) + (diagram.hasRepliesInCommitColumn ? [.reply] : [])
+      captionParts.append(
+        kinds.uniqued().map { Span($0.rawValue.lowercased() + " ", Style(Role($0))) })
+    }
+    if isTitleLast { captionParts.append(captionParts.removeFirst()) }
+    return firstFitting(
+      width,
+      (1...captionParts.count).reversed().map {
+        Array(captionParts.prefix($0).joined(separator: ["   "]))
+      }
+    )
+  }
+}
