@@ -166,7 +166,7 @@ struct ClusterRecording {
     }
   }
 
-  /// Returns the index of the diagram that the Diagram tab would show at a step, or nil if there
+  /// Returns the index of the diagram of the current sequence number or view change, or nil if there
   /// are no diagrams.
   func shownDiagramIndex(at step: Int, for summary: ClusterSummary) -> Int? {
     guard let active = activeDiagramIndex(at: step) else { return nil }

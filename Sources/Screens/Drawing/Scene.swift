@@ -91,7 +91,7 @@ final class Scene: SharedState {
     (historyCache.messages, historyCache.previousWorld) = (
       comparedSimulation.messages, comparedSimulation.previousWorld
     )
-    (playback.animation, playback.shownRound) = (nil, nil)
+    (playback.animation, playback.shownRound, historyCache.diagram) = (nil, nil, nil)
     historyCache.diagnoses.removeAll()
     // A compared simulation has its own step numbers, so it cannot look up the lesson stop.
     lessonDisplay = state.currentLessonDisplay

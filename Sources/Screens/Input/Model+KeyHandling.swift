@@ -78,6 +78,7 @@ extension Model {
       + (window?.requiredHistoryData(in: Scene(self)) ?? [])
       + (currentLessonDisplay.highlights.contains(.cluster(.overlap)) ? [.votes] : [])
     for lookup in requiredHistoryData { historyCache.continueScan(lookup, in: history) }
+    refreshDiagram()
   }
 
   mutating func handle(_ key: Key) -> UpdateEffect {

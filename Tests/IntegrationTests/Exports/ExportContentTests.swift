@@ -6,11 +6,12 @@ import GoldenSupport
 import Language
 import PBFT
 import RunExport
-import Screens
 import Search
 import SeedSupport
 import Simulation
 import Testing
+
+@testable import Screens
 
 /// Checks the contents of exported files.
 ///
@@ -171,6 +172,9 @@ import Testing
       var model = run.model
       model.goTo(step: try #require(frame[1] as? Int))
       model.show(.diagram, at: Size(columns: 100, rows: 36))
+      // The page of a lesson shows the current part of a request's way.
+      let part = DiagramDrawing(scene: Scene(model)).shownPart.depictedPart
+      model.tabs[DiagramTab.self].selectedSubject = part
       let title = titles[try #require((frame[7] as? [[Any]])?[0][0] as? Int)]
       let screen = draw(model, Size(columns: 100, rows: 36)).text
       // The screen and the export differ for retransmissions, state transfers and requests that

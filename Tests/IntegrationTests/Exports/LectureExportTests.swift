@@ -1,6 +1,7 @@
 import Cells
 import Foundation
 import Language
+import PBFT
 import RunExport
 import Screens
 import Simulation

@@ -140,7 +140,8 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   private static func highlightedLogLines(_ model: Model) -> [String] {
     var model = model
     _ = model.update(.key(.character("C")))
-    model.display.wantsCards = true
+    _ = model.update(.resize(Size(columns: 100, rows: 28)))
+    _ = model.update(.key(.character("/")))
     let screen = draw(model, Size(columns: 100, rows: 28))
     return screen.replicaPaneRegions(4).flatMap { screen.newLogLines(in: $0) }
   }

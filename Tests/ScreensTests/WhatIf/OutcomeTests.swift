@@ -1,4 +1,5 @@
 import Cells
+import Evidence
 import Language
 import PBFT
 import Scenarios
@@ -230,7 +231,7 @@ import Testing
   }
 
   @Test func `an outcome ends although a load starts further on`() throws {
-    var driver = try ScreenDriver("", "load 100ms", "step 20", "goto 1")
+    var driver = try ScreenDriver("", "cut *>R3", "step 3", "load 100ms", "step 20", "goto 3")
     driver.type("O")
     driver.expect("result")
     #expect(driver.model.shownOutcome?.outcome.ending == .settled)

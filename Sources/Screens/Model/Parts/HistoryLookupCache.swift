@@ -25,6 +25,7 @@ package struct HistoryLookupCache: Sendable {
   var scannedUpToStep: Int?
   var diagnoses: DiagnosisCache = DiagnosisCache()
   var messages: MessageDiagramLog = MessageDiagramLog()
+  var diagram: CachedDiagram?
   private(set) var messageCosts: MessageCostTracker = MessageCostTracker()
   private(set) var violations: EventArchive = EventArchive(of: .violations)
   private(set) var votes: VoteLog = VoteLog()

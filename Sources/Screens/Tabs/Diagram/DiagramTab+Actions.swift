@@ -60,11 +60,7 @@ extension DiagramDrawing {
     let pointed: LessonHighlights = scene.pointedItems
     guard selectedSubject == nil, pointed.isEmpty || scene.lessonDisplay.tabSelection != .diagram
     else { return shownPart }
-    let log: MessageDiagramLog = log
-    let request: RequestName? =
-      scene.cursor.sequence.map { log.request(at: $0, step: history.step) }
-      ?? log.followedRequest(at: history.step, scene.diagramFocus, under: world.configuration)
-    guard let whole = request.flatMap({ log.wholeDiagram(of: $0, in: world) }),
+    guard let whole = wholeDiagram?.diagram,
       pointed.needsCards != false || whole.arrows.contains(where: pointed.includes)
     else { return shownPart }
     return whole

@@ -26,6 +26,9 @@ extension DiagramDrawing {
     world.isCrashed(scene.replica) ? world.correctReplicas.first ?? scene.replica : scene.replica
   }
 
+  /// In ASCII, the dashed line is also the mark of a message in flight.
+  var waitMark: Unicode.Scalar { glyphs.isASCII ? "|" : glyphs.dashedVertical }
+
   /// In ASCII, the ellipsis is also the line of a crashed replica.
   var foldMark: Unicode.Scalar { glyphs.isASCII ? "#" : glyphs.ellipsis }
 

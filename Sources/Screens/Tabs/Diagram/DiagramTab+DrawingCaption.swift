@@ -80,7 +80,7 @@ extension DiagramDrawing {
     if display.diagramAxis == .phases,
       diagram.columns.contains(where: { $0.content.waitingTime != nil })
     {
-      captionParts.append([.symbol(glyphs.dashedVertical, Style(.notice)), Span(" = wait", .muted)])
+      captionParts.append([.symbol(waitMark, Style(.notice)), Span(" = wait", .muted)])
     }
     let folded: [String] = formatter.foldedHeadings(of: diagram)
     if !folded.isEmpty {

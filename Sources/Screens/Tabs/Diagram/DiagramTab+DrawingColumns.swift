@@ -92,7 +92,7 @@ extension DiagramDrawing {
       let x: Int = (layout.x(span.lowerBound) + layout.x(span.upperBound) - 1) / 2
       if column.content.waitingTime != nil, let last = rows.last {
         for y in layout.plotRegion.y...last {
-          buffer.put([.symbol(glyphs.dashedVertical, Style(.notice))], at: Position(x: x, y: y))
+          buffer.put([.symbol(waitMark, Style(.notice))], at: Position(x: x, y: y))
         }
       }
       guard case .folded = column.content else { continue }

@@ -1,0 +1,33 @@
+internal import Evidence
+internal import PBFT
+internal import Simulation
+
+/// The diagram of the followed request, which all frames of an animation share.
+struct CachedDiagram: Sendable {
+  fileprivate let key: (branchID: Int, step: Int, request: RequestName)
+  let diagram: MessageDiagram?
+}
+
+extension DiagramDrawing {
+  /// The diagram of the selected sequence number's request, or else of the followed one.
+  var wholeDiagram: CachedDiagram? {
+    let log: MessageDiagramLog = log
+    let request: RequestName? =
+      scene.cursor.sequence.map { log.request(at: $0, step: history.step) }
+      ?? log.followedRequest(at: history.step, scene.diagramFocus, under: world.configuration)
+    guard let request else { return nil }
+    let key: (Int, Int, RequestName) = (history.branches[history.branch].id, history.step, request)
+    if let cached = scene.historyCache.diagram, cached.key == key { return cached }
+    return CachedDiagram(key: key, diagram: log.wholeDiagram(of: request, in: world))
+  }
+}
+
+extension Model {
+  /// Without a terminal, most states are never drawn, so the diagram is left to the frame.
+  mutating func refreshDiagram() {
+    let isNeeded: Bool =
+      workQueue.runsWorkInSlices
+      && (tab == .diagram || tab == .cluster && !display.isBigMode && !display.isZoomed)
+    historyCache.diagram = isNeeded ? DiagramDrawing(scene: Scene(self)).wholeDiagram : nil
+  }
+}
