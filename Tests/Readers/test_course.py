@@ -101,7 +101,7 @@ class CourseTest(BrowserTest):
 
     def test_a_stop_shows_the_diagram_or_table_that_it_is_about(self):
         self.open(SITE / "37-a-stale-read.html", "#stop-7")
-        self.assertIn("bob", self.find("option:checked").text)
+        self.assertIn("bob", self.find("figure option:checked").text)
         self.open(SITE / "10-computing-set-o.html", "#stop-3")
         rows = [row.text for row in self.find_all("#panel tr")]
         self.assertIn("R3 timed out 2 · · C (0) D (0)", rows)

@@ -44,7 +44,8 @@ import Testing
       + [":", "M", "R", "T", "S"].map { [.character($0), .down, .down] }
       + [[.character("L"), .up, .up], [.tab, .tab, .tab, .tab, .down, .character("z")]]
     for (index, keys) in listOpeningKeys.enumerated() {
-      var driver = try ScreenshotState.request.driver()
+      // Beside the diagram, the selected replica's name is in reverse video too.
+      var driver = try ScreenshotState.request.driver().withCards
       for key in keys { driver.press(key) }
       for (columns, rows) in [(80, 24), (120, 36)] {
         let screen = driver.render(columns, rows)
