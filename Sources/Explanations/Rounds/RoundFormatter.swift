@@ -129,8 +129,10 @@ package final class RoundFormatter {
         ? "none starts"
         : startCount == views.count
           ? "each of them starts" : "\(startCount) of them start\(startCount == 1 ? "s" : "")"
+    let exception: String = world.settings.executesTentatively ? " except tentatively" : ""
     return [
-      ("\(subject) tried, and no correct replica executes a request", .main), (starts, .otherEvent),
+      ("\(subject) tried, and no correct replica executes a request\(exception)", .main),
+      (starts, .otherEvent),
     ]
   }
 

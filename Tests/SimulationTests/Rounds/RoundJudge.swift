@@ -29,9 +29,10 @@ struct RoundJudge {
       {
         checkMessages(Int(match.1) ?? 1, match.2, fate: match.3)
       } else if clause.contains("no correct replica executes") {
+        let verb = clause.hasSuffix("except tentatively") ? "executes finally" : "executes"
         check(
           "failed views",
-          world.correctReplicas.allSatisfy { facts(at: .replica($0))["executes"] == nil })
+          world.correctReplicas.allSatisfy { facts(at: .replica($0))[verb] == nil })
       } else if let match = clause.wholeMatch(of: #/(?:[Aa]ll )?(\d+) replicas (.*)/#) {
         checkClaims(match.2, of: nodes, count: Int(match.1) ?? 0)
       } else if let match = clause.wholeMatch(of: #/((?:(?:R\d+|alice|bob)(?:, | and )?)+) (.*)/#) {
@@ -103,6 +104,7 @@ struct RoundJudge {
             ? "prepares" : [.committed, .chosen].contains(phase) ? "commits" : "accepts", digest)
       case .observed(node, .executedBatch(_, let digest)):
         add("executes", digest)
+        add("executes finally", digest)
         add("commits", digest)
       case .observed(node, .executedTentatively(let execution)):
         add("executes", execution.batch.digest)

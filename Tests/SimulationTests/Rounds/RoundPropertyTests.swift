@@ -13,7 +13,8 @@ import Testing
   @Test func `rounds only group steps, and their sentences and arrows agree with the trace`() throws
   {
     var counts: [String: Int] = [:]
-    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
+    // In run 329, views fail although replicas execute tentatively.
+    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) + [329] {
       let run = try FaultyRun(seed: seed, faultCount: 1 + Int(seed % 3))
       var (history, stops, log, sentence) = (run.history, [0], MessageDiagramLog(), "")
       func check(_ subject: String, _ holds: Bool) {
