@@ -1,7 +1,7 @@
 package import PBFT
 package import Simulation
 
-/// Who did what in a round, and which messages and replicas are exceptions at its end.
+/// The events of a round in groups, with the messages and replicas that are exceptions at its end.
 package struct RoundSummary: Sendable {
   /// Events of one kind, in which each node did the same for each request.
   package struct Group: Sendable {

@@ -7,7 +7,7 @@ internal import Simulation
 /// Draws the commentary below the current tab: the last event, what the cluster is waiting for, and
 /// notices.
 ///
-/// No window covers the commentary.
+/// No window covers the commentary, but a tall outcome may take all but one of its rows.
 struct CommentaryDrawing: Drawing {
   let scene: Scene
   var notice: Notice?

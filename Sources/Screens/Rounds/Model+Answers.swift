@@ -5,7 +5,7 @@ internal import Simulation
 
 /// Plays the answer to a question with the keys of a lesson.
 extension Model {
-  /// A rule's demo that was opened for a question has no other use for them.
+  /// Whether a lesson has stops left for its keys; a rule's demo that answers a question does not count.
   private var lessonKeepsItsKeys: Bool {
     lesson != nil && !isPastLastStop && currentQuestion?.opensSession != true
   }
