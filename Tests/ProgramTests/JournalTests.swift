@@ -2,10 +2,11 @@ import Cells
 import Foundation
 import PBFT
 import Scenarios
-import Screens
 import Simulation
 import Testing
 import TmuxSupport
+
+@testable import Screens
 
 extension ProgramInTerminal {
   @Suite struct `The autosave journal` {
@@ -31,6 +32,7 @@ extension ProgramInTerminal {
 
       #expect(resumedTerminal.model.history.step == 5)
       try resumedTerminal.press(.right, "Right")
+      #expect(resumedTerminal.model.playback.stepAnimation == nil)
       try await resumedTerminal.waitUntilScreenMatches()
       #expect(try String(contentsOfFile: journal, encoding: .utf8) == intactText + line)
       #expect(try resumedTerminal.journalPaths().count == 2)

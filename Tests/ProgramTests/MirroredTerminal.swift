@@ -15,6 +15,12 @@ struct MirroredTerminal {
   private(set) var model: Model
   private(set) var size: Size
 
+  init(terminal: Tmux, model: Model, size: Size) {
+    (self.terminal, self.model, self.size) = (terminal, model, size)
+    // The model gets no ticks, so it would stay on an animation's first frame, which polling can miss.
+    self.model.preferences.showsAnimations = false
+  }
+
   /// Starts the program and waits for its first screen.
   ///
   /// `demo` is a file in `demos`, a path relative to the repository, or nil for the default
@@ -29,7 +35,6 @@ struct MirroredTerminal {
     let size = Size(columns: columns, rows: rows)
     var runningProgram = MirroredTerminal(
       terminal: terminal, model: try initialModel(path, glyphs), size: size)
-    runningProgram.model.preferences.showsAnimations = false
     _ = runningProgram.model.update(.resize(size))
     try await runningProgram.waitUntilScreenMatches()
     return runningProgram

@@ -260,8 +260,7 @@ extension Model {
       try runningProgram.terminal.runProgram(arguments)
     }
     try await runningProgram.terminal.waitForText(message)
-    var model = Model(history: history, lesson: lesson)
-    model.preferences.showsAnimations = false
+    let model = Model(history: history, lesson: lesson)
     var reopenedProgram = MirroredTerminal(
       terminal: runningProgram.terminal, model: model, size: runningProgram.size)
     try reopenedProgram.resize(
