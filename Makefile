@@ -28,7 +28,7 @@ build-tests:
 
 # The groups that wait for other programs start first, so that both cores are busy until the end.
 test: build-tests
-	@$(MAKE) --no-print-directory --keep-going --jobs=2 \
+	@sh .ci/repeat-failures $(MAKE) --no-print-directory --keep-going --jobs=2 \
 	  integration-tests terminal-tests module-tests
 
 integration-tests:

@@ -13,7 +13,7 @@ struct `The build scripts on other systems` {
       copy='\(scratch.path)/a copy' && mkdir -p "$copy/Sources/A" "$copy/Tests" \(scratch.path)/bin &&
       cp -R Makefile .gitattributes .ci .packaging "$copy" && cd "$copy" && touch Sources/A/A.swift &&
       chmod a-x .ci/* .packaging/* &&
-      for tool in awk cat comm cut date dirname find grep head ln make mkdir mktemp paste rm sed sh sleep sort touch wc
+      for tool in awk cat comm cut date dirname find grep head ln make mkdir mktemp paste rm sed sh sleep sort tee touch wc
       do ln -s "$(command -v $tool)" ../bin/$tool; done
       """)
     try #require(result.status == 0, "\(result.output)")
@@ -102,6 +102,21 @@ struct `The build scripts on other systems` {
     let result = try run("sh .ci/test")
     #expect(result.status == 0 && result.calls.contains("swift test --skip-build"), "\(result)")
     #expect(result.calls.contains("Library/Developer/Frameworks") == needsPaths)
+  }
+
+  @Test func `make test ends with the failures of an earlier group`() throws {
+    try mockSwift("6.4")
+    try mock("pbftscopePackageTests.xctest", "echo passed")
+    let line = "make --old-file=build-tests test"
+    let passing = try run(line)
+    #expect(passing.status == 0 && passing.output == "passed\npassed\npassed\n", "\(passing)")
+    try mock(
+      "pbftscopePackageTests.xctest",
+      "case $4 in ^IntegrationTests) echo 'Test A recorded an issue'; exit 1 ;; esac; echo passed")
+    let failing = try run(line)
+    let end = try #require(failing.output.split(separator: "passed\n").last)
+    #expect(failing.status != 0 && end.contains("failures:\nTest A recorded an issue"), "\(end)")
+    #expect(end.contains("integration-tests] Error"))
   }
 
   @Test func `without static libraries, installing links dynamically and packing stops`() throws {
