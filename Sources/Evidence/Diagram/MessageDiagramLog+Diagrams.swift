@@ -80,7 +80,9 @@ extension MessageDiagramLog {
         let alike: [Record] = records.filter {
           $0.states[0].message.kind == kind && $0.diagramSubject == subject
         }
-        guard let first = alike.first, !alike.contains(where: { $0.from == node }) else {
+        // A backup relays a request at any time, so a missing relay belongs in no column.
+        guard kind != .request, let first = alike.first, !alike.contains(where: { $0.from == node })
+        else {
           return nil
         }
         return MessageDiagram.Withheld(node: node, besideArrow: first.id)

@@ -14,6 +14,8 @@ struct RequestColumns {
   /// The views in which different requests were named for one sequence number.
   private(set) var viewsWithConflict: Set<View?> = []
   private var views: [View?] = []
+  /// For each column of arrivals, the column in which each recipient's messages started.
+  private var arrivals: [Int: [Principal: Int]] = [:]
   /// The first column after the latest wait or restart.
   private var sectionStart: Int = 0
 
@@ -44,7 +46,7 @@ struct RequestColumns {
       let record: Record = records[index]
       if let start = placements[record.id]?.lowerBound {
         let end: Int =
-          start >= sectionStart ? start : column(.arrivals, from: sectionStart, step, time)
+          start >= sectionStart ? start : arrivalColumn(from: start, to: record.to, step, time)
         (placements[record.id], cause) = (start...end, (step, end))
       } else {
         let message: Message = record.states[0].message
@@ -79,6 +81,18 @@ struct RequestColumns {
     columns.append(Column(content: content, firstStep: step, firstTime: time, importance: .routine))
     views.append(view)
     return columns.count - 1
+  }
+
+  /// Late PREPAREs and COMMITs for one replica would hide each other if they ended in the same column.
+  private mutating func arrivalColumn(
+    from start: Int, to recipient: Principal, _ step: Int, _ time: Instant
+  ) -> Int {
+    let free: Int? = (sectionStart..<columns.count).first {
+      columns[$0].content == .arrivals && arrivals[$0]?[recipient] ?? start == start
+    }
+    let index: Int = free ?? column(.arrivals, from: columns.count, step, time)
+    arrivals[index, default: [:]][recipient] = start
+    return index
   }
 
   private mutating func raise(_ index: Int, to importance: Column.Importance) {

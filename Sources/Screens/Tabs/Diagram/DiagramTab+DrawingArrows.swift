@@ -54,22 +54,29 @@ extension DiagramDrawing {
 
   /// Returns the fraction of an arrow to draw, with a minimum so that a message just sent is
   /// visible.
-  private func drawnFraction(of arrow: MessageDiagram.Arrow, in diagram: MessageDiagram) -> Double {
+  private func drawnFraction(
+    of arrow: MessageDiagram.Arrow, along segment: Segment, in diagram: MessageDiagram
+  ) -> Double {
     let fraction: Double = arrow.drawnFraction(at: scene.now)
     guard display.diagramAxis == .phases, arrow.arrivalTime != nil, fraction < 1 else {
       return max(fraction, 0.15)
     }
+    // A tip on the recipient's line would seem to have arrived.
+    let rows: Double = Double(max(abs(segment.end.y - segment.start.y), 1))
+    let end: Double = rows > 1 ? 1 - 0.7 / rows : 0.95
     // A letter halfway along its arrow would seem to be meant for another replica.
     let hasLetter: Bool =
       diagram.letteredDigest(of: arrow, in: settings.protocol) != nil
-    let start: Double = hasLetter ? 0.85 : 0.45
-    return start + (0.95 - start) * fraction
+    let start: Double = hasLetter ? end - 0.2 / rows : 0.45
+    return start + (end - start) * fraction
   }
 
   func arrowheadPosition(
     of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) -> Position? {
-    segment(of: arrow, diagram, layout)?.cell(at: drawnFraction(of: arrow, in: diagram))
+    segment(of: arrow, diagram, layout).map {
+      $0.cell(at: drawnFraction(of: arrow, along: $0, in: diagram))
+    }
   }
 
   func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
@@ -88,7 +95,7 @@ extension DiagramDrawing {
       let conflictingDigest: Digest? = diagram.digestIfDisputed(of: arrow)
       let (status, extent): (DeliveryStatus.Category, Double) = (
         arrow.arrivalTime ?? .start > scene.now ? .inFlight : arrow.status.category,
-        drawnFraction(of: arrow, in: diagram)
+        drawnFraction(of: arrow, along: segment, in: diagram)
       )
       let arrowStyle: Style =
         conflictingDigest.map { Style(scene.requestColour(of: $0)) }

@@ -56,6 +56,39 @@ import Testing
     large.expect("only votes to or from R2")
   }
 
+  @Test func `a relay that is withheld in a later view leaves the first column unmarked`() throws {
+    var driver = try ScreenDriver("")
+    driver.type("eO")
+    let diagram = driver.model.shownDiagram
+    let marked = diagram.arrows.filter { diagram.withheld.map(\.besideArrow).contains($0.id) }
+    #expect(Set(marked.map(\.message.kind)) == [.prepare, .commit, .reply, .viewChange])
+  }
+
+  @Test(arguments: [(80, 24), (120, 36), (200, 60)])
+  func `a proposal's letter reaches a backup's line only when it arrives`(columns: Int, rows: Int)
+    throws
+  {
+    var driver = try ScreenDriver("")
+    driver.resize(columns, rows)
+    driver.type("eZ")
+    for arrivalCount in 0...3 {
+      let lines = driver.lines(of: "diagram").filter { $0.contains("───") }
+      #expect(lines.count { $0.contains(#/[AB]/#) } == arrivalCount, "\(driver.text)")
+      driver.press(.right)
+    }
+  }
+
+  @Test func `a slow replica's PREPAREs and COMMITs end in different columns`() throws {
+    var driver = try ScreenDriver("")
+    driver.type("2c3dO")
+    let diagram = driver.model.shownDiagram
+    let votes = diagram.arrows.filter {
+      $0.from == .replica(ReplicaID(3)) && $0.to == .replica(ReplicaID(1))
+    }
+    #expect(votes.map(\.message.kind) == [.prepare, .commit])
+    #expect(Set(votes.map(diagram.endColumn)).count == 2)
+  }
+
   @Test func `at 80x24 its labels stand in for the cards`() throws {
     var driver = try ScreenDriver("")
     driver.type("cZZZZZ")
