@@ -6,16 +6,19 @@ package struct LogGlyphs: Hashable, Sendable {
   package let stableCheckpoint, unstableCheckpoint: Unicode.Scalar
   /// The sign before the number of requests in a batch.
   package let times: Unicode.Scalar
+  package let heldBack: Unicode.Scalar
+  /// The brackets around an entry that a VIEW-CHANGE reports as prepared.
+  package let reportStart, reportEnd: Unicode.Scalar
 
   static let unicode: LogGlyphs = LogGlyphs(
     proposed: "▂", prepared: "▄", committed: "▇", gap: "□", withheld: "◇", tentative: "≈",
     rolledBack: "←", checkpointed: "░", fetched: "↓", stableCheckpoint: "●",
-    unstableCheckpoint: "○", times: "×")
+    unstableCheckpoint: "○", times: "×", heldBack: "■", reportStart: "‹", reportEnd: "›")
 
   static let ascii: LogGlyphs = LogGlyphs(
     proposed: "_", prepared: "=", committed: "#", gap: "%", withheld: "/", tentative: "^",
     rolledBack: "<", checkpointed: ":", fetched: "v", stableCheckpoint: "@",
-    unstableCheckpoint: "o", times: "&")
+    unstableCheckpoint: "o", times: "&", heldBack: "|", reportStart: "{", reportEnd: "}")
 }
 
 extension Glyphs {

@@ -180,12 +180,16 @@ package struct MessageDiagram: Hashable, Sendable {
     digests.count < 2 || arrow.message.requestDigest == nil
   }
 
-  /// Returns the digest whose letter an arrow carries: that of a proposal, if there are several.
+  /// Returns the digest whose letter an arrow carries if there are several: the one that it proposes.
   package func letteredDigest(of arrow: Arrow, in replicationProtocol: ReplicationProtocol)
     -> Digest?
   {
-    digests.count > 1 && arrow.message.kind.role(in: replicationProtocol) == .propose
-      ? arrow.message.digest : nil
+    guard digests.count > 1 else { return nil }
+    if case .newView(let newView) = arrow.message {
+      let reproposed: [Digest] = newView.prePrepares.map(\.digest).filter(digests.contains)
+      return reproposed.count == 1 ? reproposed[0] : nil
+    }
+    return arrow.message.kind.role(in: replicationProtocol) == .propose ? arrow.message.digest : nil
   }
 
   /// Whether the arrow's message proposes or votes for a digest other than `digests[0]`.

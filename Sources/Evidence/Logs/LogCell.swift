@@ -32,6 +32,8 @@ package struct LogCell: Hashable, Sendable {
   /// The number of requests, if the entry holds several.
   package var batchSize: Int?
   package var votes: VoteCount?
+  /// Whether the user keeps the messages for this entry from the replica.
+  package var isHeldBack: Bool = false
 
   /// Whether the replica holds a proposal that it has yet to execute.
   package var isInProgress: Bool { digest != nil && state != .reached(.executed) }

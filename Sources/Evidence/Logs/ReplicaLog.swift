@@ -64,6 +64,7 @@ package final class ReplicaLog: Sendable {
   /// If `recallsExecution` is true, the cell names what was executed even after a checkpoint.
   func cell(at n: SequenceNumber, in world: World, recallsExecution: Bool) -> LogCell {
     var cell: LogCell = entries[n] ?? impliedCell(at: n, in: world, recallsExecution)
+    cell.isHeldBack = world.isHoldingBack(n, from: id)
     if world.settings.batchSize > 1, let digest = cell.digest,
       let count = batch(digest, at: n, in: world)?.requests.count, count > 1
     {

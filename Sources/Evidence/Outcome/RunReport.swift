@@ -11,6 +11,8 @@ package struct RunReport: Sendable {
   package private(set) var findings: [RunFinding] = []
   /// The view-change timeouts with which correct replicas have started their timers.
   package private(set) var timeoutsInForce: ClosedRange<Duration>?
+  /// The steps in which PBFT primaries have started their views.
+  private(set) var newViewSteps: [Int] = []
   /// The kinds of message that faults have stopped, or that a faulty sender has had rejected.
   private var stoppedKinds: Set<Message.Kind> = []
   private var findingIndices: [RunFinding.Kind: Int] = [:]
@@ -37,6 +39,7 @@ package struct RunReport: Sendable {
   mutating func add(_ events: [TraceEvent], in world: World) {
     progress.add(events, in: world)
     for event in events {
+      if event.ownViewEntry != nil { newViewSteps.append(event.step) }
       switch event.kind {
       case .violation(let violation): note(.violated(violation.invariant), event)
       case .hold(_, let message, _, _): stoppedKinds.insert(message.kind)

@@ -14,6 +14,7 @@ extension ViewChangeTable {
         ? [Row(id: .viewChange(id, version: 0), sender: id, status: status(of: id, in: world))]
         : messageRows
     }
+    markLaterViewChanges(in: world)
     newViewRows = derivations.indices.map { newViewRow($0, in: world) }
     let hasQuorum: Bool =
       derivations[0].areProposalsDetermined
@@ -62,6 +63,22 @@ extension ViewChangeTable {
         < record.acknowledgementsNeeded(in: world)
     }
     return row
+  }
+
+  /// A replica keeps only each sender's latest VIEW-CHANGE, which its count reflects.
+  private mutating func markLaterViewChanges(in world: World) {
+    for column in deliveryColumns {
+      guard let replica = world.pbftReplica(column.recipient), !world.isCrashed(replica.id),
+        replica.view < view || replica.view == view && !replica.isActive
+      else { continue }
+      for held in replica.viewChanges where held.view > view {
+        for index in viewChangeRows.indices where viewChangeRows[index].sender == held.replica {
+          viewChangeRows[index].deliveries[
+            column, default: Delivery(kind: .viewChange, record: DeliveryRecord())
+          ].laterView = held.view
+        }
+      }
+    }
   }
 
   private func newViewRow(_ index: Int, in world: World) -> Row {

@@ -71,6 +71,8 @@ package struct ViewChangeTable: Sendable {
     /// With MACs: whether the new primary has the VIEW-CHANGE but too few VIEW-CHANGE-ACKs to use
     /// it.
     package var needsAcknowledgement: Bool = false
+    /// The later view whose VIEW-CHANGE from the same sender the recipient holds instead.
+    package var laterView: View?
   }
 
   package struct Row: Hashable, Sendable {
@@ -114,6 +116,8 @@ package struct ViewChangeTable: Sendable {
   package private(set) var sequences: [SequenceNumber] = []
   /// For each PBFT NEW-VIEW row, an explanation of how its proposals follow from the VIEW-CHANGEs.
   package internal(set) var derivations: [NewViewDerivation] = []
+  /// The old logs and the fates of their requests; nil until they are added, and except in PBFT.
+  package private(set) var requestFates: RequestFates?
   /// The count of view-change votes at each running replica that is still collecting them.
   package private(set) var voteCounts: [ReplicaID: VoteCount] = [:]
   /// The number of completed stages out of four: view requested, votes collected, new view
@@ -170,6 +174,13 @@ package struct ViewChangeTable: Sendable {
       hasBegun && completedStageCount < 4
       && (membersThatSkippedView.contains { $0 == primary }
         || members.count - membersThatSkippedView.count < settings.voteThresholds.quorum)
+  }
+
+  /// Puts the old logs on the table's axis.
+  package mutating func add(_ fates: RequestFates) {
+    requestFates = fates
+    sequences = Array(
+      Set(sequences + fates.oldLogs.keys).sorted().suffix(NewViewDerivation.maxRows))
   }
 
   /// The table with the new primary's proposals removed, for an exercise in which the student

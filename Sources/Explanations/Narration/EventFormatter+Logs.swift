@@ -54,7 +54,7 @@ extension EventFormatter {
       .joined(separator: ", ")
   }
 
-  private func entriesText(of id: ReplicaID, in columns: [LogGrid.Column]) -> String {
+  func entriesText(of id: ReplicaID, in columns: [LogGrid.Column]) -> String {
     var entries: [(first: Int, last: Int, cell: LogCell)] = []
     for column in columns {
       let cell: LogCell = column.cells[id.index]
@@ -63,12 +63,13 @@ extension EventFormatter {
       entries.append((first, column.sequences.upperBound.number, cell))
     }
     let texts: [String] = entries.filter {
-      ![.unused, .aboveHighWatermark].contains($0.cell.state)
+      ![.unused, .aboveHighWatermark].contains($0.cell.state) || $0.cell.isHeldBack
     }
     .map { first, last, cell in
       let words: [String?] = [
         first == last ? "seq \(first)" : "seq \(first) to \(last)", cell.digest.map(name),
         cell.batchSize.map { "(\($0) requests)" }, name(of: cell.state),
+        cell.isHeldBack ? "(messages held back)" : nil,
       ]
       return (words.compactMap(\.self) + cell.otherDigests.map { "(also \(name(of: $0)))" })
         .joined(separator: " ")

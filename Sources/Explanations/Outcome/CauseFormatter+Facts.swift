@@ -97,9 +97,45 @@ extension CauseFormatter {
     ].compactMap(\.self)
   }
 
+  /// The course of a run in which the user has made a whole quorum time out; nil for other runs.
+  ///
+  /// That view change needs no reason, and the messages that were moved by hand before it only set
+  /// up the logs.
+  var forcedViewChange: [String]? {
+    let view: View = words.outcome.progress.firstView.next
+    guard causes.result.ending == .settled, causes.result.hasViewChanged,
+      world.supports(.certificates),
+      let forced = words.report[.timeout(view, isForced: true)],
+      forced.nodes.count >= world.cluster.quorum
+    else { return nil }
+    let all: [(finding: RunFinding, view: View, isForced: Bool)] = words.report.findings.compactMap
+    {
+      if case .timeout(let view, let isForced) = $0.kind { ($0, view, isForced) } else { nil }
+    }
+    let lastForcedStep: Int = all.last(where: \.isForced)?.finding.first.step ?? 0
+    let faults: [Int] = actingFaults.filter { index in
+      let fault: RunFault = causes.faults[index]
+      switch fault.command {
+      case .fire(_, .viewChange), .deliver: return false
+      case .drop, .hold, .each: return fault.firstActStep ?? 0 > lastForcedStep
+      default: return true
+      }
+    }
+    let timeouts: [String] = all.prefix(3).map {
+      ($0.isForced
+        ? $0.finding.nodes.with("are", "is") + " made to time out"
+        : $0.finding.nodes.with("time") + " out")
+        + (all.count > 1 ? " for \(words.formatter.label($0.view))" : "")
+    }
+    return ([acts(faults)] + checks(on: faults) + timeouts + takeover + rescue).filter {
+      !$0.isEmpty
+    }
+  }
+
   var takeover: [String] {
     guard causes.result.ending == .settled, let view = viewStarts.last?.view else { return [] }
-    let dropped: [String] = causes.droppedRequests.map(words.formatter.name)
+    let dropped: [String] =
+      words.fates.isEmpty ? causes.droppedRequests.map(words.formatter.name) : []
     var backOff: String = ""
     if causes.result.viewChangeCount > 1, !world.settings.protocol.hasBallots,
       let range = words.report.timeoutsInForce,

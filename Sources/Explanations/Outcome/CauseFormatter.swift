@@ -23,6 +23,9 @@ final class CauseFormatter {
 
   var sentences: [String] {
     defences = causes.defences
+    if let forced = forcedViewChange {
+      return [forced, aftermath].filter { !$0.isEmpty }.map { $0.joined(separator: "; ") }
+    }
     let found: [[String]] =
       causes.attribution.map(sentences) ?? [[acts(actingFaults)], course + takeover + rescue]
     let untested: [Int] = causes.relevantFaults.filter {

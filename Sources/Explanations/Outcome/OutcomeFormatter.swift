@@ -9,11 +9,13 @@ internal import Simulation
 package final class OutcomeFormatter {
   let outcome: Outcome
   let causes: OutcomeCauses?
+  let fates: [RequestFates]
   let report: RunReport
   let world: World
   let formatter: EventFormatter
 
-  package init(_ outcome: Outcome, _ causes: OutcomeCauses? = nil) {
+  package init(_ outcome: Outcome, _ causes: OutcomeCauses? = nil, fates: [RequestFates] = []) {
+    self.fates = fates.filter { !$0.fates.isEmpty }
     (self.outcome, self.causes, report, world) = (outcome, causes, outcome.report, outcome.world)
     formatter = EventFormatter(outcome.world, usesRoundedTimes: true)
   }
@@ -25,6 +27,18 @@ package final class OutcomeFormatter {
       !$0.isEmpty
     }.map {
       $0.map(world.asSentence).joined(separator: " ")
+    } + fateParagraphs
+  }
+
+  /// An earlier view change is mentioned only if a request lost its number in it.
+  private var fateParagraphs: [String] {
+    fates.filter { all in
+      all.view == fates.last?.view || all.fates.contains { $0.decision != .kept && !$0.isRoutine }
+    }.compactMap { all in
+      let lines: [String] = FateFormatter(all, formatter).summary
+      let start: String =
+        outcome.progress.viewStarts.count > 1 ? "In \(formatter.label(all.view)), " : ""
+      return lines.isEmpty ? nil : start + lines.joined(separator: " ")
     }
   }
 

@@ -59,6 +59,10 @@ extension RoundFormatter {
       return ["\(verb("accept")) \(requests)"] + sends([.prepare, .prepareOk, .accepted])
     case .prepared: return ["\(verb("have", "has")) prepared \(requests)"] + sends([.commit])
     case .tentativeExecution: return ["\(verb("execute")) \(requests) tentatively"] + replies
+    case .committed where group.events.allSatisfy(wasExecutedEarlier):
+      return [
+        "\(verb("commit")) \(requests) without executing \(Set(group.events.map(\.sequence)).count == 1 ? "it" : "them") again"
+      ]
     case .committed:
       return [
         formatter.protocol.hasBallots
@@ -85,6 +89,12 @@ extension RoundFormatter {
     case .epoch: return ["\(verb("enter")) epoch \(first.view?.epoch ?? 0)"]
     case .command, .requestArrival, .retransmission: return []
     }
+  }
+
+  /// A commit is mentioned only if its execution is not in the same round.
+  private func wasExecutedEarlier(_ commit: RoundEvent) -> Bool {
+    guard case .replica(let id)? = commit.node, let n = commit.sequence else { return false }
+    return world.supports(.certificates) && world.executedDigest(at: n, by: id) == commit.digest
   }
 
   private func clientRequests(_ group: RoundSummary.Group) -> String {
@@ -150,6 +160,9 @@ extension RoundFormatter {
   }
 
   private func reproposals(_ event: RoundEvent) -> String {
+    if let fates, fates.view == event.view {
+      return " (\(FateFormatter(fates, formatter).decisions))"
+    }
     let digests: [Digest] = sentNewView(event)?.prePrepares.map(\.digest).uniqued() ?? []
     return digests.isEmpty ? "" : " (which re-proposes \(names(digests)))"
   }

@@ -15,8 +15,14 @@ package final class RoundFormatter {
   let world: World
   let formatter: EventFormatter
 
-  /// `world` is the state at the round's last step.
-  package init(_ round: Round, in world: World) {
+  /// The fates that the round's last NEW-VIEW decides, if there are any.
+  let fates: RequestFates?
+
+  package init(_ round: Round, in history: History) {
+    let world: World = history.world(at: round.lastStep)
+    fates = round.events.last { $0.kind == .newView }
+      .flatMap { RequestFates(newViewAt: $0.step, upTo: round.lastStep, in: history) }
+      .flatMap { $0.fates.isEmpty ? nil : $0 }
     (summary, self.world) = (RoundSummary(round, in: world), world)
     formatter = EventFormatter(world, usesRoundedTimes: true)
   }

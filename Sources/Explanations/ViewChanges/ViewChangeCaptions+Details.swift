@@ -7,7 +7,10 @@ internal import Simulation
 extension ViewChangeCaptions {
   /// A full description of the view change, one fact per line.
   package var lines: [String] {
-    if let pbftFormatter { return pbftFormatter.lines(table.derivations) }
+    if let pbftFormatter {
+      return pbftFormatter.lines(table.derivations) + oldLogLines
+        + fateWordings.map { $0.wordings[0] }
+    }
     return formatter.leaderChangeTables(in: world).flatMap(\.plainLines)
       + notes(selecting: nil).filter { $0.importance < .detail }.map { $0.wordings[0] }
       + table.rows.flatMap(deliveryLines)
@@ -40,11 +43,18 @@ extension ViewChangeCaptions {
   /// Describes how the new view's proposal for sequence number `n` is chosen; empty in protocols
   /// other than PBFT.
   package func details(of n: SequenceNumber) -> [String] {
-    table.derivations.flatMap { derivation in
-      derivation.rows.filter { $0.sequence == n }.flatMap {
-        pbftFormatter?.details($0, derivation) ?? []
+    fateWordings.filter { $0.sequence == n }.map { $0.wordings[0] }
+      + table.derivations.flatMap { derivation in
+        derivation.rows.filter { $0.sequence == n }.flatMap {
+          pbftFormatter?.details($0, derivation) ?? []
+        }
       }
-    }
+  }
+
+  private var oldLogLines: [String] {
+    guard table.hasBegun, let logs = table.requestFates?.oldLogs, !logs.isEmpty else { return [] }
+    let columns: [LogGrid.Column] = table.sequences.compactMap { logs[$0] }
+    return table.members.map { "old log of \($0): " + formatter.entriesText(of: $0, in: columns) }
   }
 
   private func deliveryLines(_ row: ViewChangeTable.Row) -> [String] {

@@ -9,7 +9,8 @@ package struct ViewChangeNote: Hashable, Sendable {
   ///
   /// When space is short, the more important notes are shown.
   package enum Importance: Hashable, Comparable, Sendable {
-    case selectedSequence, progress, problem, waiting, proposalChoice, rejection, background, detail
+    case selectedSequence, problem, fate, progress, waiting, proposalChoice, rejection, background,
+      detail
   }
 
   package let importance: Importance
@@ -46,7 +47,10 @@ extension ViewChangeCaptions {
       ViewChangeNote(.rejection, ["NEW-VIEW: \($0)."])
     }
     notes += pbftFormatter.viewChangeRejections.map { ViewChangeNote(.rejection, [$0 + "."]) }
-    notes += waitingReplicaNotes + comingTimeoutNotes + timeoutNotes
+    notes += waitingReplicaNotes + laterViewNotes + comingTimeoutNotes + timeoutNotes
+    notes += fateWordings.map {
+      ViewChangeNote($0.sequence == selected ? .selectedSequence : .fate, $0.wordings)
+    }
     if let newViewDerivation = table.derivations.first {
       notes += proposalNotes(newViewDerivation, pbftFormatter, selected)
     }
@@ -127,6 +131,27 @@ extension ViewChangeCaptions {
     ]
   }
 
+  /// The line of each request; none while the table hides O.
+  var fateWordings: [(sequence: SequenceNumber, wordings: [String])] {
+    guard let all = table.requestFates, !table.derivations.isEmpty else { return [] }
+    let words: FateFormatter = FateFormatter(all, formatter)
+    return all.fates.map { ($0.sequence, words.wordings($0)) }
+  }
+
+  /// Explains the cells of VIEW-CHANGEs that later ones have replaced (§4.5.2).
+  private var laterViewNotes: [ViewChangeNote] {
+    let view: View? = table.viewChangeRows.flatMap(\.deliveries.values).compactMap(\.laterView)
+      .min()
+    return [view].compactMap(\.self).map {
+      ViewChangeNote(
+        .waiting,
+        [
+          "\"now v\($0.name)\": the sender's later VIEW-CHANGE has replaced this one. Only a backup that waits for \(viewName) counts it.",
+          "\"now v\($0.name)\": the sender's later VIEW-CHANGE has replaced this one.",
+        ])
+    }
+  }
+
   /// A note on the timeouts that the look-ahead has found.
   private var comingTimeoutNotes: [ViewChangeNote] {
     replicasTimingOut.prefix(1).map {
@@ -177,6 +202,7 @@ extension ViewChangeCaptions {
         ? [ViewChangeNote(.proposalChoice, [text])] : []
     }
     var notes: [ViewChangeNote] = []
+    let explained: Set<SequenceNumber> = Set(table.requestFates?.fates.map(\.sequence) ?? [])
     if let primaryDecision = newViewDerivation.decisionWithMACs,
       newViewDerivation.viewChanges.count >= primaryDecision.quorum
     {
@@ -188,11 +214,13 @@ extension ViewChangeCaptions {
       }
     }
     if newViewDerivation.rows.isEmpty, newViewDerivation.areProposalsDetermined,
-      newViewDerivation.newView != nil
+      newViewDerivation.newView != nil, explained.isEmpty
     {
       notes.append(ViewChangeNote(.proposalChoice, [pbftFormatter.nothingToProposeText + "."]))
     }
-    if let selected, !newViewDerivation.rows.contains(where: { $0.sequence == selected }) {
+    if let selected, !explained.contains(selected),
+      !newViewDerivation.rows.contains(where: { $0.sequence == selected })
+    {
       let reason: String =
         selected <= newViewDerivation.expectedProposals.minS
         ? "the stable checkpoint covers it" : "V does not report it"
@@ -201,7 +229,11 @@ extension ViewChangeCaptions {
           .selectedSequence, ["\(selected.label) is not re-proposed, because \(reason)."]))
     }
     let hasDisputedProposal: Bool = newViewDerivation.rows.contains(where: isDisputed)
-    for row in newViewDerivation.rows {
+    // With MACs, a request's own line leaves out the conditions that decide between claims.
+    for row in newViewDerivation.rows
+    where !explained.contains(row.sequence) || row.sequence == selected || row.hasWrongProposal
+      || row.claimsInViewChanges?.candidates.isEmpty == false
+    {
       let importance: ViewChangeNote.Importance =
         row.sequence == selected
         ? .selectedSequence

@@ -111,21 +111,18 @@ package struct ViewChangeCaptions: Sendable {
   /// If `namesSequences` is true, the headings include the word "seq". Use this when the columns
   /// are so narrow that they are labelled `5` instead of `seq 5`.
   package func sequenceColumnsHeading(namesSequences: Bool) -> [String] {
-    let (verb, viewTerm): (String, String) =
-      switch replicationProtocol {
-      case .pbft: (world.settings.usesMACs ? "claimed" : "prepared", "view")
-      case .vr: ("log", "")
-      case .paxos: ("accepted", "ballot")
-      }
-    let name: String = verb + (namesSequences ? " at seq" : "")
-    guard !viewTerm.isEmpty else { return [name] }
-    let pbftHeadings: [String] =
-      pbftFormatter == nil || namesSequences
-      ? [] : [world.settings.usesMACs ? "claims prepared (view)" : "prepared, P (in view)"]
-    return pbftHeadings + [
-      "\(name) (in \(viewTerm))", "\(name) (\(viewTerm))", "\(name)(\(viewTerm))", name,
-    ]
-      + (namesSequences ? ["at seq", "seq"] : [verb])
+    let suffix: String = namesSequences ? " at seq" : ""
+    switch replicationProtocol {
+    case .pbft:
+      return [
+        "\(table.hasBegun ? "old log" : "log")\(suffix)", "log\(suffix)",
+        namesSequences ? "seq" : "log",
+      ]
+    case .vr: return ["log" + suffix]
+    case .paxos:
+      return [" (in ballot)", " (ballot)", "(ballot)", ""].map { "accepted" + suffix + $0 }
+        + (namesSequences ? ["at seq", "seq"] : [])
+    }
   }
 
   /// Returns alternative headings, longest first, for the columns that show who received a message.
@@ -177,6 +174,7 @@ package struct ViewChangeCaptions: Sendable {
   /// Describes a message's delivery to one recipient in a word or two; empty if there is no such
   /// message or its status is unknown.
   package func statusLabel(for delivery: ViewChangeTable.Delivery) -> String {
+    if let view = delivery.laterView { return "now v\(view.name)" }
     if delivery.needsAcknowledgement { return "needs ACK" }
     let startsNewView: Bool = delivery.kind == .newView || delivery.kind == .startView
     return switch (delivery.record.status, delivery.record.status.category) {

@@ -25,6 +25,9 @@ extension Command {
     case .restartEmpty(let replica): "restart \(replica) amnesia"
     case .corruptState(let replica): "corrupt \(replica)"
     case .fire(let principal, let timer): "fire \(principal) \(timer.keyword)"
+    case .advance(let replica, let phase, let n):
+      "advance \(replica?.description ?? "all") \(phase.name) \(n.number)"
+    case .endView: "end-view"
     case .spreadTimers(let time):
       time > .seconds(0) ? "timers spread \(time.text)" : "timers tie"
     case .delay(let link, let time): "delay \(link.text) \(time.text)"

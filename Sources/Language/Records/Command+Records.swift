@@ -51,6 +51,11 @@ extension Command {
       return .fire(owner, try $0.timer(of: owner, toFire: true))
     },
     Record(
+      "end-view", help: "change the view now, with the logs as they stand",
+      details: "Every running replica times out, and the view's messages in flight are lost.",
+      needs: .capability(.certificates)
+    ) { .endView },
+    Record(
       "timeout", .replica, .time, help: "set the view-change timeout of one replica",
       details: "It lasts until `heal`.", example: "timeout $replica 500ms", as: Command.timeout),
     Record(
@@ -157,5 +162,20 @@ extension Command {
       syntax: "release MESSAGE;release each TYPE [LINK]", help: "release a held message",
       example: "release $message", after: "hold $message"
     ) { try $0.parseMessageCommand(.release) },
+    Record(
+      "advance",
+      Operand<ReplicaID?>("REPLICA|all") {
+        $0.offerStart { try $0.replica() }
+        return $0.consume("all", "every replica that can") ? nil : try $0.replica()
+      },
+      // Other protocols get as far as the command's own refusal.
+      Operand("PHASE") {
+        let phases: [Milestone] =
+          Milestone.all(in: .pbft) + Milestone.all(in: $0.vocabulary.protocol)
+        return try $0.expectName(of: phases.uniqued(), \.name, as: "a phase")
+      }, .sequence,
+      help: "deliver what a replica needs to reach a phase",
+      example: "advance R2 prepared 1;advance all executed 1", needs: .capability(.certificates),
+      as: Command.advance),
   ]
 }

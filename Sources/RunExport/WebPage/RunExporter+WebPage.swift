@@ -44,7 +44,7 @@ extension RunExporter {
       data.add(frame, of: model, recordingsByPart[frame.stepRangeIndex])
       if let lessonStopIndex = frame.lessonStopIndex,
         let summary = frame.isInAnswer
-          ? answerStop(lessonStopIndex)?.quorums
+          ? answerStop(lessonStopIndex)?.panel
           : tabModel.tabSummary(at: frame.moment, stopIndex: lessonStopIndex)
       {
         data.add(summary, atStop: lessonStopIndex)

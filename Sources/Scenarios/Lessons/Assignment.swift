@@ -43,6 +43,9 @@ package struct Assignment: Hashable, Sendable {
     return nil
   }
 
+  /// Whether the student must give each command separately.
+  package var hasLimits: Bool { isGraded || maxCommands != nil || !allowedCommands.isEmpty }
+
   /// Returns the reason why the assignment forbids a command; nil if the command is allowed.
   package func rejectionReason(for command: Command) -> String? {
     guard command.countsTowardsCommandLimit else { return nil }
@@ -50,6 +53,9 @@ package struct Assignment: Hashable, Sendable {
       return "`each` is not allowed here, because commands are counted; name one message"
     }
     let commandKeyword = command.keyword
+    if command.isPlanned, hasLimits {
+      return "`\(commandKeyword)` is not allowed here, because it stands for several commands"
+    }
     guard !allowedCommands.isEmpty else {
       return commandKeyword == "rule" ? "rules cannot be changed here" : nil
     }

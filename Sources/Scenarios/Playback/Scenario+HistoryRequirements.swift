@@ -61,7 +61,7 @@ extension Command {
     case .ifAny(let command), .among(_, let command): command.needsPastMessagesAndResults
     case .step, .run, .deliver, .drop, .duplicate, .hold, .release, .each, .request, .load, .crash,
       .restart, .fire, .spreadTimers, .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink,
-      .heal, .partition, .timeout:
+      .heal, .partition, .timeout, .advance, .endView:
       false
     case .alter, .restartEmpty, .corruptState, .rule, .silence, .equivocate, .misbehave, .honest,
       .twin, .misbehaveClient, .honestClient, .forge:

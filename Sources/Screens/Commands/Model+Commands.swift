@@ -127,6 +127,10 @@ extension Model {
   /// holds.
   private mutating func execute(_ statement: Scenario.Statement) -> UpdateEffect {
     switch statement {
+    case .command(let command) where command.isPlanned:
+      notice = nil
+      performPlanned(command)
+      if let notice, notice.isError { (overlay, prompt.rejectionReason) = (.prompt, notice.text) }
     case .command(let command):
       begin(typed: PendingWork(command, in: history))
     case .expect(let condition), .expectWithAllRules(let condition):

@@ -74,6 +74,8 @@ package enum Action: Hashable, Sendable {
   case crash, restart, equivocate, silence, delay, fireTimer
   /// Requests a reconfiguration that adds or removes the selected replica.
   case toggleMembership
+  /// Times out every replica, and opens the View change tab.
+  case endView
   // Client requests
   case sendRequest, toggleLoad
   // Actions on the selected message

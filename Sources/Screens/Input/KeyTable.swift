@@ -52,6 +52,11 @@ package enum KeyTable {
       in: .replica,
       command: "fire R0 view-change"),
     KeyBinding(
+      "%", .endView, "end view", "change the view now, with the logs as they stand",
+      "every replica times out, and the view's messages in flight are lost", in: .replica,
+      command: "end-view"
+    ).allowedToBeUnbound,
+    KeyBinding(
       "&", .toggleMembership, "members",
       "request a reconfiguration that adds or removes the replica",
       in: .replica, command: "request admin members 0: +R0"),
@@ -76,15 +81,19 @@ package enum KeyTable {
       "list the actions for whatever is selected", "a click on it does the same",
       in: .message, footerPriority: 9),
     KeyBinding(
-      "g", .deliver, "deliver", "deliver the message now", in: .message, command: "deliver #1",
+      "g", .deliver, "deliver", "deliver the message now",
+      "on a cell of the logs, advance it to its next phase", in: .message, command: "deliver #1",
       footerPriority: 13),
     KeyBinding(
-      "x", .drop, "drop", "drop the message", in: .message, command: "drop #1", footerPriority: 8),
+      "x", .drop, "drop", "drop the message",
+      "on a cell of the logs, hold back or release its messages", in: .message, command: "drop #1",
+      footerPriority: 8),
     KeyBinding(
       "w", .hold, "hold", "hold back the message", "press again to release it", in: .message,
       command: "hold #1", footerPriority: 14),
     KeyBinding(
       "G", .deliverAllCopies, "deliver all", "deliver all copies of the message that are in flight",
+      "on a cell of the logs, advance its column",
       in: .message, command: "deliver each NEW-VIEW"
     ).allowedToBeUnbound,
     KeyBinding(

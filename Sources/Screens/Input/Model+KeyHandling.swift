@@ -249,6 +249,7 @@ extension Model {
       .deliver, .hold,
       .dropAllCopies, .deliverAllCopies, .holdAllCopies, .dropIncludingResends:
       actOnSelection(action)
+    case .endView: performPlanned(.endView)
     case .sendRequest: sendNewRequest()
     case .toggleLoad: toggleAutomaticRequests()
     case .toggleSimulationDetails: display.wantsDetails = !display.showsDetails

@@ -35,7 +35,7 @@ extension Model {
       performHistoryCommand(.goTo(step: step, branch: nil))
     case .window: return updateWindow { $0.click(at: position, &$1) }
     case .sequence(cursor.sequence, replica) where cursor.focus == .replicas:
-      return perform(.explainProgress)
+      return perform(selectedCell == nil ? .explainProgress : .actionsMenu)
     case .sequence(let n, let id):
       tabs[.quorums].clearSelection()
       withContext { $1.selectCell(n, at: id) }

@@ -24,6 +24,8 @@ struct LogColumnDrawing: Drawing {
 
   static let earlierViewMark: String = "*"
 
+  var heldMark: Span { .symbol(glyphs.log.heldBack, Style(.notice, .bold)) }
+
   func drawn(_ column: LogGrid.Column) -> DrawnLogColumn {
     let heading: Span = heading(of: column)
     let n: SequenceNumber = column.sequences.upperBound
@@ -67,6 +69,7 @@ struct LogColumnDrawing: Drawing {
     if case .reachedInEarlierView = cell.state {
       suffix.insert(Span(Self.earlierViewMark, Style(.viewChange, .bold)), at: 0)
     }
+    if cell.isHeldBack { suffix.append(heldMark) }
     guard let digest = cell.digest else {
       let fills: Bool = column.isRun || cell.state == .checkpointed || cell.state == .fetched
       symbol.text = String(repeating: symbol.text, count: fills ? width - suffix.columns : 1)

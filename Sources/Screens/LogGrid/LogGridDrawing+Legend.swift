@@ -67,6 +67,9 @@ extension LogGridDrawing {
     add(
       Span(LogColumnDrawing.earlierViewMark, Style(.viewChange, .bold)),
       "old \(formatter.terms.view)", if: hasEarlierView)
+    add(
+      symbols.heldMark, "held back",
+      if: axis.columns.contains { $0.column.cells.contains(where: \.isHeldBack) })
     add([.tentative, .rolledBack, .incomplete, .gap, .fetched, .withheld])
     add(Span(text(glyphs.log.times) + "n"), "batch of n", if: hasBatch)
     add(
@@ -111,6 +114,7 @@ extension LogColumnDrawing {
         (symbol(of: .checkpointed), "executed, then discarded at a stable checkpoint"),
         (symbol(of: .fetched), "not executed, but part of a fetched state"),
         (symbol(of: .incomplete), "the proposal's request is missing or cannot be verified"),
+        (heldMark, "the messages for this entry are held back from the replica"),
         (symbol(of: .tentative), "executed before it committed"),
         (symbol(of: .rolledBack), "such an execution was undone"),
       ]

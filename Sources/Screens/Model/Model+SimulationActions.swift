@@ -76,17 +76,6 @@ extension World {
     clients.filter { $0.outstandingRequest == nil && !$0.id.isAdministrator }.map(\.id)
   }
 
-  /// Returns one request command per sender.
-  ///
-  /// Each request appends its serial number to the key `x`. For example, the third request of the
-  /// simulation appends "3".
-  func newRequests(of senders: [ClientID]) -> [Command] {
-    let requestCount: Int = clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
-    return senders.enumerated().map {
-      .request($1, .append(key: "x", value: "\(requestCount + $0 + 1)"))
-    }
-  }
-
   /// Returns a notice for a command that acts on one message but matches several; otherwise nil.
   func remarkOnOtherMatchingMessages(_ command: Command) -> String? {
     guard case (let action, .described(let pattern))? = command.messageAction else { return nil }

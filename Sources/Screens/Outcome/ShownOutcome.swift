@@ -11,6 +11,7 @@ struct ShownOutcome: Sendable {
   let outcome: Outcome
   let questionStep: Int
   private let (step, branchID): (Int, Int)
+  private let fates: [RequestFates]
   private var search: CauseSearch?
   private(set) var paragraphs: [String]
   private(set) var turningPoints: [OutcomeFormatter.TurningPoint]
@@ -18,7 +19,8 @@ struct ShownOutcome: Sendable {
   private(set) var overlap: QuorumOverlap?
 
   init(_ outcome: Outcome, askedAt questionStep: Int, in history: History) {
-    let words: OutcomeFormatter = OutcomeFormatter(outcome)
+    fates = outcome.requestFates(in: history)
+    let words: OutcomeFormatter = OutcomeFormatter(outcome, fates: fates)
     (self.outcome, self.questionStep, search) = (
       outcome, questionStep, CauseSearch(for: outcome, in: history)
     )
@@ -42,7 +44,7 @@ struct ShownOutcome: Sendable {
 
   mutating func continueSearch() {
     guard let causes = search?.advance(steps: Self.stepsPerSlice) else { return }
-    let words: OutcomeFormatter = OutcomeFormatter(outcome, causes)
+    let words: OutcomeFormatter = OutcomeFormatter(outcome, causes, fates: fates)
     (paragraphs, turningPoints, evidence) = (words.paragraphs, words.turningPoints, words.evidence)
     (overlap, search) = (causes.overlap, nil)
     // The sentences name the disabled rules that the replays have shown to matter.

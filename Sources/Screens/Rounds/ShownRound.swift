@@ -11,16 +11,18 @@ struct ShownRound: Sendable {
   var sequence: SequenceNumber?
   /// The time from which the round's messages travel.
   var start: Instant?
+  /// The view that starts in the round, if one does.
+  var newView: View?
 }
 
 extension ShownRound {
   init(_ round: Round, in history: History) {
-    let world: World = history.world(at: round.lastStep)
     let start: Int =
-      round.opening.source.time.microseconds - world.configuration.shortestWait.microseconds
+      round.opening.source.time.microseconds - history.world.configuration.shortestWait.microseconds
     self.init(
-      step: round.lastStep, sentences: RoundFormatter(round, in: world).sentences,
-      sequence: round.sequence, start: Instant(microseconds: max(start, 0)))
+      step: round.lastStep, sentences: RoundFormatter(round, in: history).sentences,
+      sequence: round.sequence, start: Instant(microseconds: max(start, 0)),
+      newView: round.kind == .newView ? round.opening.view : nil)
   }
 
   /// Describes the last round after `first`, at the end of a run that may have gone on for longer.
@@ -28,7 +30,7 @@ extension ShownRound {
     guard let round = history.rounds(since: first).last else { return nil }
     let time: Instant = round.events[round.events.count - 1].source.time
     let isRecent: Bool = history.world.now <= time + history.world.configuration.shortestWait
-    let words: RoundFormatter = RoundFormatter(round, in: history.world(at: round.lastStep))
+    let words: RoundFormatter = RoundFormatter(round, in: history)
     self.init(step: history.step, sentences: isRecent ? words.sentences : words.sentences(at: time))
   }
 }

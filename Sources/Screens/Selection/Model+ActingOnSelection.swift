@@ -6,6 +6,7 @@ internal import Simulation
 /// If the action does not apply to that item, an error explains why.
 extension Model {
   mutating func actOnSelection(_ action: Action) {
+    if actOnCell(action) { return }
     guard let offeredAction = offeredActions.first(where: { $0.action == action }) else {
       return showError(unavailableActionMessage(action))
     }

@@ -19,6 +19,8 @@ struct OfferedAction: Hashable, Sendable {
 
   static let inspectMessageAction: OfferedAction = OfferedAction(
     action: .showTab(.message), title: "Inspect or alter")
+  static let endViewAction: OfferedAction = OfferedAction(
+    action: .endView, title: "Change the view now", hint: "change view")
 }
 
 extension Model {
@@ -56,6 +58,7 @@ extension Model {
           explanation: "\(id) sends and receives nothing (press c to restart it)"),
       restart, delayAction(for: .replica(id)),
     ]
+    actions.insert(contentsOf: cellActions, at: 1)
     actions += [equivocationAction(for: id), silenceAction(for: id)]
     actions.append(
       OfferedAction(

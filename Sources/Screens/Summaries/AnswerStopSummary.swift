@@ -11,8 +11,8 @@ package struct AnswerStopSummary: Sendable {
   package let place: (index: Int, count: Int)
   package let moment: Moment
   package let text: String
-  /// The picture of two quorums, which only the outcome can have.
-  package let quorums: TabSummary?
+  /// The picture of two quorums at the outcome, or the View change tab where a view starts.
+  package let panel: TabSummary?
   fileprivate let round: ShownRound
 }
 
@@ -33,8 +33,17 @@ extension Model {
         question: words, place: (index, answer.stops.count),
         moment: Moment(branch: history.branch, step: stop.step),
         text: isLast ? answer.outcome.paragraphs.joined(separator: " ") : stop.sentences[0],
-        quorums: isLast ? quorums : nil, round: stop)
+        panel: isLast ? quorums : viewChangeSummary(at: stop), round: stop)
     }
+  }
+
+  private func viewChangeSummary(at stop: ShownRound) -> TabSummary? {
+    guard let view = stop.newView else { return nil }
+    var (model, tab): (Model, ViewChangeTab) = (self, ViewChangeTab(view: view))
+    model.history.seek(stop.step)
+    tab.viewChangeEvents.follow(model.history)
+    let scene: Scene = Scene(model)
+    return tab.table(in: scene).requestFates?.fates.isEmpty == false ? tab.summary(in: scene) : nil
   }
 
   /// Lets the summaries show the whole cluster, and at the stop's step its sequence number.

@@ -171,6 +171,10 @@ extension MenuCatalogue {
         "The primary proposes two requests, and they all vote for both."
       ).featured,
       item(
+        "view change", "the view changes now, with the logs as they stand", [.endView],
+        words: "end-view by hand",
+        "Every replica times out, and the view's messages in flight are lost."),
+      item(
         "view change", "only \(backup) executes a request before the view changes",
         reachingOneBackup(.commit, from: nil), needs: .request,
         words: "one replica committed survives overlap",

@@ -27,7 +27,11 @@ extension Model {
     var question: AskedQuestion = AskedQuestion(
       command.isWorkload ? "" : command.text, after: start, upTo: history.step, at: replica)
     question.client = command.affectedClient
-    record(question, isRequestOrRepair: !command.isFault)
+    // Choosing the VIEW-CHANGEs belongs to the question that has begun the view change.
+    let isChoice: Bool =
+      command.reference != nil && tab == .viewChange
+      && history.latestQuestion.map { $0.isTakenBackWhole && !$0.isAnswered } == true
+    record(question, isRequestOrRepair: !command.isFault || isChoice)
   }
 
   private mutating func record(_ question: AskedQuestion, isRequestOrRepair: Bool) {
@@ -37,6 +41,9 @@ extension Model {
 
   /// Performs all of a menu entry's commands or none, and closes the menu if they succeed.
   mutating func ask(_ plan: PlannedQuestion) {
+    if plan.commands.count == 1, plan.commands[0].isPlanned {
+      return performPlanned(plan.commands[0])
+    }
     let work: PendingWork = PendingWork(plan.commands[0], in: history)
     let warning: String? = history.warning(before: .command(plan.commands[0]))
     guard var question = perform(plan) else { return }

@@ -50,8 +50,16 @@ extension Model {
     } catch { return showError(error.description) }
     (overlay, isRunning) = (nil, false)
     selectReplica(question.replica)
+    if tab == .viewChange, cursor.sequence != nil, !world.clusterView.isChanging {
+      cursor.tab = .cluster
+    }
     let more: String = own.isEmpty || setUp.isEmpty ? "" : " and its set-up"
-    notice = Notice("took back `\(commands.summary)`\(more); \(hint(.question))")
+    let name: String =
+      commands.count > 4 && !question.words.isEmpty
+      ? "the question \"\(question.words.count > 60 ? question.words.prefix(57) + "..." : question.words)\""
+        .escapingControlCharacters
+      : "`\(commands.summary)`"
+    notice = Notice("took back \(name)\(more); \(hint(.question))")
   }
 }
 

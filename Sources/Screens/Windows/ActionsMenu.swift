@@ -1,3 +1,4 @@
+internal import PBFT
 internal import Cells
 internal import Language
 internal import Simulation
@@ -76,7 +77,8 @@ struct ActionsMenu: ListWindow {
     let commands: [Command] =
       menuActions.indices.contains(selectedItemIndex) ? menuActions[selectedItemIndex].commands : []
     return ListContent(
-      title: selectedItemName.sentenceCased + (filter?.titleSuffix(scene.glyphs) ?? ""),
+      title: selectedItemName.sentenceCased + (scene.selectedCell.map { " at \($0.label)" } ?? "")
+        + (filter?.titleSuffix(scene.glyphs) ?? ""),
       lines: menuActions.indices.map {
         ListContent.Line(
           spans: [

@@ -11,6 +11,15 @@ extension Command {
     }
   }
 
+  /// Whether the command stands for others, which the protocol's rules determine.
+  package var isPlanned: Bool {
+    switch self {
+    case .advance, .endView: true
+    case .among(_, let command): command.isPlanned
+    default: false
+    }
+  }
+
   /// Whether the command counts as injecting a fault, as `crash R0` does.
   package var isFault: Bool {
     switch self {

@@ -49,6 +49,17 @@ public indirect enum Command: Hashable, Sendable {
   /// certain protocols.
   case among([ReplicationProtocol], Command)
 
+  // Commands that stand for several others, which are what a history records. They need PBFT.
+
+  /// `advance R2 prepared 1`: delivers only the messages that the replica needs to reach the phase,
+  /// and those that their senders need in turn.
+  ///
+  /// `advance all prepared 1` (nil) does so for every replica that can get there. If the sequence
+  /// number is unused, a client first sends a request. If the phase is out of reach, nothing changes.
+  case advance(ReplicaID?, Milestone, SequenceNumber)
+  /// `end-view`: drops the view's messages that are in flight, and times out every running replica.
+  case endView
+
   // Clients
   /// `request alice append x a`: submits a request.
   ///

@@ -32,23 +32,6 @@ extension World {
       }
     }.sorted { $0.id < $1.id }
   }
-
-  /// Expands a `deliver each` command into one `deliver` command per matching message that is in
-  /// flight now.
-  ///
-  /// Also expands a `deliver each` that is nested in a conditional command (`.ifAny` or `.among`).
-  /// Returns nil if there is nothing to expand.
-  func expandedDeliverCommands(of command: Command) -> [Command]? {
-    switch command {
-    case .ifAny(let inner): return expandedDeliverCommands(of: inner)
-    case .among(let protocols, let inner) where protocols.contains(settings.protocol):
-      return expandedDeliverCommands(of: inner)?.map { .among(protocols, $0) }
-    case .each(.deliver, let pattern):
-      let count: Int = inFlightMessages(matching: pattern, for: .deliver).count
-      return count == 0 ? nil : Array(repeating: .deliver(.described(pattern)), count: count)
-    default: return nil
-    }
-  }
 }
 
 extension Command {

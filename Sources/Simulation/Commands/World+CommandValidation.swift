@@ -6,6 +6,7 @@ extension World {
     try checkProtocolSupport(command)
     switch command {
     case .step, .run: break
+    case .advance, .endView: _ = try expand(command)
     case .runUntil(let condition, _): try validate(condition)
     case .deliver(let reference), .drop(let reference): _ = try eventQueueSlot(of: reference)
     case .duplicate(let reference): _ = try findInFlightOrDelivered(reference)

@@ -40,7 +40,7 @@ extension World {
         _ = processNextEvent(&traceEvents)
       }
     default:
-      for singleCommand in expandedDeliverCommands(of: command) ?? [command] {
+      for singleCommand in try expand(command) {
         try performSingleStep(singleCommand, &traceEvents)
       }
     }
@@ -87,7 +87,7 @@ extension World {
   /// Applies a command that has been validated.
   private mutating func applyCommand(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     switch command {
-    case .step, .run, .runUntil: break
+    case .step, .run, .runUntil, .advance, .endView: break
     case .among(let protocols, let wrappedCommand):
       if protocols.contains(settings.protocol) { applyCommand(wrappedCommand, &traceEvents) }
     case .deliver, .drop, .duplicate, .hold, .release, .alter, .each, .ifAny:

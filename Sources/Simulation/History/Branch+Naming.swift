@@ -108,6 +108,8 @@ extension Command {
     case .restart(let replica): "restart-\(replica)"
     case .restartEmpty(let replica): "amnesia-\(replica)"
     case .corruptState(let replica): "corrupt-\(replica)"
+    case .advance: "advance"
+    case .endView: "end-view"
     case .fire(let timerOwner, _): "fire-\(timerOwner)"
     case .spreadTimers(let timerSpacing): timerSpacing > .seconds(0) ? "spread" : "tie"
     case .delay(let link, _): "delay\(link.branchNameSuffix)"

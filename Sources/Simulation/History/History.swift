@@ -146,7 +146,7 @@ public struct History: Sendable {
       onEvents(try performAndRecord(.step))
     default:
       stoppedAt = nil
-      for singleCommand in world.expandedDeliverCommands(of: command) ?? [command] {
+      for singleCommand in try world.expand(command) {
         onEvents(try performAndRecord(.command(singleCommand)))
       }
     }

@@ -168,6 +168,8 @@ extension Command {
       .twin:
       !world.supports(.faultInjection)
     case .corruptState: !world.supports(.checkpoints)
+    // Their plans refuse other protocols, with advice.
+    case .advance, .endView: false
     }
   }
 }

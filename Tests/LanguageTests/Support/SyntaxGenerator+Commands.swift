@@ -3,7 +3,7 @@ import Simulation
 
 extension SyntaxGenerator {
   /// The number of command variants that `command(form:)` can generate.
-  static let commandFormCount = 37
+  static let commandFormCount = 38
 
   mutating func command(form: Int) -> Command {
     switch form {
@@ -55,6 +55,12 @@ extension SyntaxGenerator {
     case 33: .duplicateLink(link(), percent: integer(below: 101))
     case 34: .timeout(replica(), duration())
     case 35: .ifAny(messageCommand())
+    case 37:
+      coinFlip()
+        ? .endView
+        : .advance(
+          valueOrNil { $0.replica() }, pick(Milestone.all(in: .pbft)),
+          SequenceNumber(1 + integer(below: 12)))
     default: .forge(forgery())
     }
   }

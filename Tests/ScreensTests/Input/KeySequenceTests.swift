@@ -145,8 +145,8 @@ import Testing
 
   @Test func `an unbound key shows a notice, and pasted text is not treated as keys`() throws {
     var driver = try ScreenDriver()
-    driver.press(.character("%"))
-    #expect(driver.shows("\"%\" does nothing"))
+    driver.press(.character("^"))
+    #expect(driver.shows("\"^\" does nothing"))
     let screenBefore = driver.text
     #expect(driver.model.update(.paste("qqq")) == .none)
     #expect(driver.text == screenBefore)

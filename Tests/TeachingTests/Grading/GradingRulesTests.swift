@@ -35,6 +35,8 @@ extension Exercise {
       ("allow in heal", "in pbft crash R3", "crash is not allowed here"),
       ("allow heal", "in pbft drop REQUEST alice>R0 if any", "drop is not allowed here"),
       ("allow crash", "in pbft crash R3", nil),
+      ("", "advance R1 prepared 1", "`advance` is not allowed here"),
+      ("allow fire drop", "in pbft end-view", "`end-view` is not allowed here"),
       ("allow deliver", "deliver REQUEST alice>R0 if any", nil),
       ("limit 0 commands", "in pbft crash R3", "this is command 1, but the limit is 0"),
       ("limit 0 faults", "in pbft silence R3", "1 replica is faulty, but the limit is 0"),

@@ -119,14 +119,14 @@ extension Replica {
   }
 
   @inline(__always)
-  var nextSequence: SequenceNumber { max(lastAssigned, lowWatermark).next }
+  package var nextSequence: SequenceNumber { max(lastAssigned, lowWatermark).next }
 
   /// Returns whether the primary may assign sequence number `n`.
   ///
   /// Normally `n` must not exceed the high watermark H, and may be at most `assignAhead` above the
   /// last executed sequence number. The settings can disable these limits.
   @inline(__always)
-  func mayAssign(_ n: SequenceNumber) -> Bool {
+  package func mayAssign(_ n: SequenceNumber) -> Bool {
     // Sequence numbers saturate at `Int.max`. Without the check `n > lastAssigned`, that number
     // could be assigned twice.
     guard n > lastAssigned, n <= epochEnd else { return false }

@@ -48,7 +48,8 @@ struct ViewChangeColumns {
     checkpointColumnRange = contentsStartX..<contentsStartX + preferred.checkpointColumnWidth
     let sequenceColumnsX: Int =
       preferred.checkpointColumnWidth == 0 ? contentsStartX : checkpointColumnRange.upperBound + 1
-    let availableWidth: Int = width - sequenceColumnsX - 2
+    // The divider takes two columns, and the last column needs no gap after it.
+    let availableWidth: Int = width - sequenceColumnsX - 1
     let (sequenceCount, recipientCount): (Int, Int) = (
       table.sequences.count, table.deliveryColumns.count
     )

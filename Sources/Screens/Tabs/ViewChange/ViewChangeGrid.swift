@@ -10,15 +10,15 @@ internal import Simulation
 /// The rows for the replicas' VIEW-CHANGEs come first, then a separator, then the rows for the
 /// NEW-VIEW.
 struct ViewChangeGrid {
-  private typealias TextSegment = ViewChangeLine.TextSegment
-  private typealias Row = ViewChangeTable.Row
+  typealias TextSegment = ViewChangeLine.TextSegment
+  typealias Row = ViewChangeTable.Row
 
-  private let drawing: ViewChangeDrawing
-  private var scene: Scene { drawing.scene }
-  private let table: ViewChangeTable
-  private let captions: ViewChangeCaptions
+  let drawing: ViewChangeDrawing
+  var scene: Scene { drawing.scene }
+  let table: ViewChangeTable
+  let captions: ViewChangeCaptions
   private let selectedItem: ViewChangeItem?
-  private let width: Int
+  let width: Int
   private let hasExecutionMarks: Bool
   let columns: ViewChangeColumns
 
@@ -30,16 +30,21 @@ struct ViewChangeGrid {
     (self.drawing, self.table, self.captions, self.selectedItem, self.width) = (
       drawing, table, captions, selectedItem, width
     )
-    let entries: [ViewChangeTable.Entry] = table.rows.flatMap(\.entries.values).uniqued()
-    hasExecutionMarks = table.viewChangeRows.contains { row in
-      table.sequences.contains { !drawing.executionMark($0, in: row).isEmpty }
-    }
-    let markWidth: Int = hasExecutionMarks ? 1 : 0
+
+    hasExecutionMarks =
+      table.requestFates == nil
+      && table.viewChangeRows.contains { row in
+        table.sequences.contains { !drawing.executionMark($0, in: row).isEmpty }
+      }
+
     func entryWidth(isWide: Bool) -> Int {
       let headingWidth: Int =
         table.sequences.last.map { isWide ? $0.label.columns : "\($0.number)".columns } ?? 0
-      return entries.reduce(headingWidth) {
-        max($0, drawing.spans(of: $1, isWide: isWide).columns + markWidth)
+      // An entry of an old log keeps its place when brackets appear around it.
+      return table.rows.reduce(max(headingWidth, table.requestFates == nil ? 0 : 4)) { width, row in
+        table.sequences.reduce(width) {
+          max($0, drawing.cell($1, of: row, in: table, isWide: isWide).columns)
+        }
       }
     }
     let labelWidths: [Int] = table.viewChangeRows.map {
@@ -69,7 +74,7 @@ struct ViewChangeGrid {
   }
 
   private var headingStyle: Style { Style(.label, .bold) }
-  private var divider: TextSegment {
+  var divider: TextSegment {
     TextSegment(
       columns: columns.dividerX..<columns.dividerX + 1,
       spans: [Span(Screens.text(scene.glyphs.lightLines.vertical), Style(.frame))])
@@ -135,7 +140,10 @@ struct ViewChangeGrid {
     lines[1].segments += columns.sequenceColumns.map { n, span in
       TextSegment(
         columns: span,
-        spans: [Span(columns.usesLongLabels ? n.label : "\(n.number)", headingStyle)],
+        spans: (columns.usesLongLabels || "\(n.number)".count >= span.count
+          ? [] : drawing.indent(in: table)) + [
+            Span(columns.usesLongLabels ? n.label : "\(n.number)", headingStyle)
+          ],
         target: clickTarget(.sequence(n)),
         isSelected: selectedItem == .sequence(n))
     }
@@ -159,7 +167,7 @@ struct ViewChangeGrid {
   }
 
   /// Returns whether the lesson points at the row's message as a whole.
-  private func isHighlighted(_ row: Row) -> Bool {
+  func isHighlighted(_ row: Row) -> Bool {
     let kinds: [Message.Kind] = table.deliveryColumns.compactMap { row.deliveries[$0]?.kind }
     let isNewView: Bool = table.newViewRows.contains { $0.id == row.id }
     return (isNewView ? kinds + [.newView] : row.hasEntries ? kinds : []).contains {
@@ -205,29 +213,45 @@ struct ViewChangeGrid {
     return ViewChangeLine(segments + deliveryCells(of: row))
   }
 
-  /// A replica that has sent nothing shows its running timer, or else what it has executed.
+  /// A replica that has sent nothing shows its log and its timer, as far as there is room for both.
   private func cellsWithoutMessage(_ row: Row) -> [TextSegment] {
-    let executed: [TextSegment] = columns.sequenceColumns.compactMap { n, span in
-      scene.world.executedDigest(at: n, by: row.sender).map {
-        TextSegment(
-          columns: span,
-          spans: [Span(scene.shortRequestLabel($0), .muted)] + drawing.executionMark(n, in: row),
-          target: clickTarget(.sequence(n)))
-      }
+    func timer(in range: Range<Int>) -> [TextSegment] {
+      [TextSegment(columns: range, spans: timerSpans(row, width: range.count))]
+    }
+    if table.requestFates != nil, !table.sequences.isEmpty {
+      let start: Int = columns.dividerX + 2
+      return sequenceCells(of: row)
+        + (row.deliveries.isEmpty ? timer(in: start..<max(width, start)) : [])
     }
     let showsTimer: Bool =
       scene.viewChangeTimer(of: row.sender) != nil
       || scene.pointedItems.includes(.timers, of: row.sender)
-    return executed.isEmpty || showsTimer
-      ? [TextSegment(columns: columns.contentColumnsRange, spans: timerSpans(row))] : executed
+      || columns.sequenceColumns.allSatisfy {
+        scene.world.executedDigest(at: $0.n, by: row.sender) == nil
+      }
+    return showsTimer ? timer(in: columns.contentColumnsRange) : sequenceCells(of: row)
+  }
+
+  private func sequenceCells(of row: Row) -> [TextSegment] {
+    let empty: [Span] =
+      row.hasEntries || table.requestFates != nil
+      ? drawing.indent(in: table) + [Span(Screens.text(scene.glyphs.empty), .muted)] : []
+    return columns.sequenceColumns.map { n, span in
+      var spans: [Span] = drawing.cell(n, of: row, in: table, isWide: columns.usesLongLabels)
+      if spans.isEmpty { spans = empty }
+      if row.isUnusedByPrimary || row.status == .crashed { spans = [Span(spans.text, .muted)] }
+      return TextSegment(
+        columns: span, spans: spans.highlighted(if: isHighlighted(.sequence(n), in: row)),
+        target: clickTarget(.sequence(n)))
+    }
   }
 
   /// Returns the view-change timer of a replica that has yet to join the view change.
   ///
   /// The result is empty for other replicas, or if the view change was abandoned.
-  private func timerSpans(_ row: Row) -> [Span] {
+  private func timerSpans(_ row: Row, width: Int) -> [Span] {
     guard row.status == .notStarted, !table.isAbandoned else { return [] }
-    let availableWidth: Int = columns.contentColumnsRange.count - 1
+    let availableWidth: Int = width - 1
     let prefix: String =
       availableWidth >= 21 ? "times out in " : availableWidth >= 14 ? "timer " : ""
     let bar: Span = scene.timerBar(row.sender, width: min(availableWidth - prefix.columns, 16))
@@ -249,22 +273,9 @@ struct ViewChangeGrid {
     ]
   }
 
-  private func messageContentCells(of row: Row) -> [TextSegment] {
+  func messageContentCells(of row: Row) -> [TextSegment] {
     let checkpointOrViewText: String =
       row.checkpoint.map { "\($0.number)" } ?? row.lastNormalView?.name ?? ""
-    let segments: [TextSegment] = columns.sequenceColumns.map { n, span in
-      let spans: [Span] =
-        row.entries[n].map {
-          drawing.spans(of: $0, isWide: columns.usesLongLabels) + drawing.executionMark(n, in: row)
-        } ?? [
-          Span(Screens.text(scene.glyphs.empty), .muted)
-        ]
-      return TextSegment(
-        columns: span,
-        spans: (row.isUnusedByPrimary ? [Span(spans.text, .muted)] : spans).highlighted(
-          if: isHighlighted(.sequence(n), in: row)),
-        target: clickTarget(.sequence(n)))
-    }
     // A PROMISE leaves out what the candidate has already executed.
     let emptyText: String =
       scene.settings.protocol.hasBallots
@@ -288,10 +299,10 @@ struct ViewChangeGrid {
             if: isHighlighted(.checkpoint, in: row))
         ])
     ]
-      + segments + placeholder
+      + sequenceCells(of: row) + placeholder
   }
 
-  private func deliveryCells(of row: Row) -> [TextSegment] {
+  func deliveryCells(of row: Row) -> [TextSegment] {
     columns.recipientColumns.compactMap { column, span in
       guard let delivery = row.deliveries[column] else { return nil }
       let (statusWord, category): (String, DeliveryStatus.Category) = (
@@ -301,13 +312,15 @@ struct ViewChangeGrid {
       let symbol: String = drawing.symbol(of: delivery)
       let isOwnMessage: Bool = delivery.record.status == .own
       let candidateLabels: [String] =
-        isOwnMessage
-        ? [statusWord, "-"]
-        : (category.isPending ? [] : ["\(statusWord) \(symbol)"]) + [statusWord, symbol]
+        delivery.laterView != nil
+        ? [statusWord, symbol]
+        : isOwnMessage
+          ? [statusWord, "-"]
+          : (category.isPending ? [] : ["\(statusWord) \(symbol)"]) + [statusWord, symbol]
       let style: Style =
         isOwnMessage || category == .notNeeded
         ? .muted
-        : delivery.needsAcknowledgement
+        : delivery.needsAcknowledgement || delivery.laterView != nil
           ? Style(.notice)
           : category == .counted
             ? .success : category.isPending || category == .kept ? .plain.bold : .fault
@@ -331,139 +344,5 @@ struct ViewChangeGrid {
         target: row.hasSentMessage(in: column) ? clickTarget(deliveryItem) : nil,
         isSelected: selectedItem == deliveryItem)
     }
-  }
-
-  /// With MACs, the new primary may hold VIEW-CHANGEs that it cannot count yet.
-  var countLabel: String { scene.settings.usesMACs ? "counted" : "held" }
-
-  /// Returns the horizontal line between the VIEW-CHANGE rows and the NEW-VIEW rows.
-  ///
-  /// The line includes `remark` and any counts of collected VIEW-CHANGEs, such as `2 of 3`.
-  func separator(remark: String) -> ViewChangeLine {
-    let lineGlyphs: LineGlyphs = scene.glyphs.lightLines
-    let text: String = remark.isEmpty ? "" : Screens.text(lineGlyphs.horizontal) + " \(remark) "
-    let voteCountSegments: [TextSegment] = columns.recipientColumns.compactMap { column, span in
-      guard column.kind == table.deliveryColumns[0].kind,
-        let votes = table.voteCounts[column.recipient]
-      else {
-        return nil
-      }
-      let countText: String = "\(votes.receivedCount)/\(votes.requiredCount)"
-      return TextSegment(
-        columns: span,
-        spans: [
-          Span(
-            firstFitting(
-              span.count,
-              [
-                "\(votes.receivedCount) of \(votes.requiredCount)", countText,
-                "\(votes.receivedCount)",
-              ]),
-            Style(.viewChange)
-          ).highlighted(if: scene.highlights.includes(.viewChanges, of: column.recipient))
-        ])
-    }
-    let availableWidth: Int = columns.dividerX - text.columns
-    let label: String =
-      voteCountSegments.isEmpty
-      ? ""
-      : firstFitting(
-        availableWidth - 1,
-        [" \(table.deliveryColumns[0].kind.pluralName) \(countLabel) ", " \(countLabel) ", ""])
-    let horizontalLine: String = String(
-      repeating: Screens.text(lineGlyphs.horizontal), count: max(availableWidth - label.columns, 0))
-    let spans: [Span] = [
-      Span(text, .label), Span(horizontalLine, Style(.frame)), Span(label, .label),
-      Span(Screens.text(lineGlyphs.teeLeft), Style(.frame)),
-    ]
-    return ViewChangeLine(
-      [TextSegment(columns: 0..<columns.dividerX + 1, spans: spans)] + voteCountSegments)
-  }
-
-  func newViewLine(at index: Int) -> ViewChangeLine {
-    let row: Row = table.newViewRows[index]
-    let style: Style = (row.status == .sent ? Style(.viewChange, .bold) : .label).markedAsChanged(
-      if: row.step == scene.world.step)
-    let label: TextSegment = TextSegment(
-      columns: columns.senderColumnRange,
-      spans: [Span(captions.name(ofResult: index), style)].highlighted(if: isHighlighted(row)))
-    let deliveryRange: Range<Int> = columns.dividerX + 2..<max(width, columns.dividerX + 2)
-    let notSentText: String = firstFitting(
-      deliveryRange.count, (table.isAbandoned ? [] : ["not sent yet"]) + ["not sent"])
-    let notSentNotice: [TextSegment] =
-      row.status == .sent || columns.recipientColumns.isEmpty || !row.deliveries.isEmpty
-      ? [] : [TextSegment(columns: deliveryRange, spans: [Span(notSentText, .muted)])]
-    return ViewChangeLine(
-      [label, divider] + (row.hasEntries ? messageContentCells(of: row) : [])
-        + deliveryCells(of: row)
-        + notSentNotice)
-  }
-
-  /// The table's footer line, with the NEW-VIEW's status.
-  ///
-  /// If there is room, it shows the timers of the replicas whose current view is `table.view`. In
-  /// PBFT with signatures, it also labels the min-s and max-s columns once those values are known.
-  var footer: ViewChangeLine {
-    var segments: [TextSegment] = [
-      TextSegment(
-        columns: columns.senderColumnRange,
-        spans: [Span(captions.statusLabel(for: table.newViewRows[0]), .muted)]),
-      divider,
-    ]
-    if let newViewDerivation = table.derivations.first, newViewDerivation.areProposalsDetermined,
-      !newViewDerivation.viewChanges.isEmpty,
-      newViewDerivation.decisionWithMACs == nil
-    {
-      segments.append(
-        TextSegment(columns: columns.checkpointColumnRange, spans: [Span("min-s", .muted)]))
-      if let maxSColumn = columns.sequenceColumns.first(where: {
-        $0.n == newViewDerivation.expectedProposals.maxS
-      }
-      ),
-        maxSColumn.n > newViewDerivation.expectedProposals.minS
-      {
-        segments.append(
-          TextSegment(
-            columns: maxSColumn.span.lowerBound..<columns.dividerX, spans: [Span("max-s", .muted)]))
-      }
-    }
-    var timerBars: [TextSegment] = []
-    for (column, span) in columns.recipientColumns
-    where scene.world.summary(of: column.recipient).view == table.view {
-      guard
-        column
-          == columns.recipientColumns.last(where: { $0.column.recipient == column.recipient })?
-          .column
-      else { continue }
-      let bar: Span = scene.timerBar(column.recipient, width: span.count)
-      if bar.columns > 0, bar.columns <= span.count {
-        timerBars.append(TextSegment(columns: span, spans: [bar]))
-      }
-    }
-    if let firstRange = columns.recipientColumns.first?.span, let bar = timerBars.first,
-      bar.columns != firstRange
-    {
-      let label: String = firstFitting(firstRange.count, ["timeout in", "timer:", ""])
-      segments.append(TextSegment(columns: firstRange, spans: [Span(label, .muted)]))
-    }
-    return ViewChangeLine(segments + timerBars)
-  }
-
-  /// The legend for the table's delivery symbols and its `(Q)` mark; nil if the table needs no
-  /// legend.
-  var legend: [Span]? {
-    let visibleDeliveries: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
-      columns.recipientColumns.compactMap { row.deliveries[$0.column] }
-    }
-    var legendEntries: [String] = visibleDeliveries.filter {
-      !columns.showsDeliveryStatusAsText && $0.record.status != .own && $0.record.status != .unsent
-    }.map {
-      "\(drawing.symbol(of: $0)) \(captions.statusLabel(for: $0))"
-    }.uniqued()
-    let hasPrePreparedEntry: Bool = table.viewChangeRows.flatMap(\.entries.values).contains {
-      if case .prePrepared = $0 { true } else { false }
-    }
-    if hasPrePreparedEntry { legendEntries.append("(Q) only pre-prepared") }
-    return legendEntries.isEmpty ? nil : [Span(legendEntries.joined(separator: "   "), .muted)]
   }
 }

@@ -1,3 +1,4 @@
+internal import Simulation
 internal import Evidence
 internal import Explanations
 internal import Language
@@ -11,15 +12,41 @@ enum ViewChangeItem: Hashable, Sendable {
 }
 
 extension ViewChangeTable {
-  /// The items that the user can select, in navigation order.
+  /// The items that the user can select.
+  var items: [ViewChangeItem] { items(from: members[0]) }
+
+  /// Returns the items in navigation order: undelivered messages, sequence numbers, other messages.
+  func items(from replica: ReplicaID) -> [ViewChangeItem] {
+    let all: [(item: ViewChangeItem, isPending: Bool)] = messages(from: replica)
+    return all.filter(\.isPending).map(\.item) + sequences.map(ViewChangeItem.sequence)
+      + all.filter { !$0.isPending }.map(\.item)
+  }
+
+  /// Returns the cells of the NEW-VIEW, and then those of the VIEW-CHANGEs column by column.
   ///
-  /// The cells of sent messages come first, column by column. The sequence numbers follow.
-  var items: [ViewChangeItem] {
-    let rows: [Row] = rows
-    return deliveryColumns.flatMap { column in
-      rows.filter { $0.hasSentMessage(in: column) }.map { .delivery($0.id, column) }
+  /// The NEW-VIEW's row starts at the copy for `replica`, and each column at the message from it.
+  fileprivate func messages(from replica: ReplicaID) -> [(item: ViewChangeItem, isPending: Bool)] {
+    let groups: [(rows: [Row], columns: [Column])] = [
+      (newViewRows, deliveryColumns.rotated { $0.recipient == replica }),
+      (viewChangeRows.rotated { $0.sender == replica }, deliveryColumns),
+    ]
+    return groups.flatMap { rows, columns in
+      columns.flatMap { column in
+        rows.filter { $0.hasSentMessage(in: column) }.map { row in
+          let isPending: Bool? = row.deliveries[column].map {
+            $0.record.status.isPending || $0.needsAcknowledgement
+          }
+          return (.delivery(row.id, column), isPending == true)
+        }
+      }
     }
-      + sequences.map(ViewChangeItem.sequence)
+  }
+}
+
+extension Array {
+  fileprivate func rotated(toStartAt isFirst: (Element) -> Bool) -> [Element] {
+    let index: Int = firstIndex(where: isFirst) ?? 0
+    return Array(self[index...] + self[..<index])
   }
 }
 
@@ -64,6 +91,12 @@ extension ViewChangeTab {
     var table: ViewChangeTable = ViewChangeTable(
       of: view, viewChangeEvents.pastEvents(of: scene.history), in: scene.world)
     if !scene.isInLesson { table.moveRepeatedSendersToEnd() }
+    let history: History = scene.history
+    let cached: RequestFates? = cachedFates.flatMap {
+      $0.branchID == history.branches[history.branch].id && $0.steps.contains(history.step)
+        && $0.value.view == table.view ? $0.value : nil
+    }
+    if let fates = cached ?? RequestFates(for: table, in: history) { table.add(fates) }
     let hidesProposals: Bool =
       scene.activeQuestion.map { !$0.isRevealed && $0.question.answerKind == .proposals } ?? false
     return hidesProposals ? table.withoutProposals : table
@@ -78,12 +111,13 @@ extension ViewChangeTab {
 
   fileprivate mutating func choose(_ item: ViewChangeItem?, in table: ViewChangeTable) {
     (self.tableSelection, selectedItemViewNumber) = (item, table.view)
+    movesOn = table.messages(from: table.members[0]).contains { $0.item == item && $0.isPending }
   }
 
   fileprivate mutating func move(
     by distance: Int, in table: ViewChangeTable, _ context: inout ActionContext
   ) {
-    let items: [ViewChangeItem] = table.items
+    let items: [ViewChangeItem] = table.items(from: context.cursor.replica)
     guard !items.isEmpty else {
       return context.showError(
         table.hasBegun
@@ -92,39 +126,42 @@ extension ViewChangeTab {
     }
     guard let currentIndex = selectedItem(in: table).flatMap(items.firstIndex) else {
       return choose(
-        distance > 0
-          ? firstPendingDelivery(in: table, at: context.cursor.replica) ?? items[0] : items.last,
+        distance > 0 ? items[0] : table.sequences.last.map { .sequence($0) } ?? items.last,
         in: table)
     }
     if items.count == 1 { context.showError("there is nothing else to select") }
     choose(items[(currentIndex + distance + items.count) % items.count], in: table)
   }
 
-  /// Returns the table cell of a message that is in flight or held back, if there is one.
-  ///
-  /// The search order is: NEW-VIEWs to `replica`, other NEW-VIEWs, VIEW-CHANGEs from `replica`,
-  /// other VIEW-CHANGEs.
-  private func firstPendingDelivery(in table: ViewChangeTable, at replica: ReplicaID)
-    -> ViewChangeItem?
-  {
-    func firstPendingItem(_ rows: [ViewChangeTable.Row], _ columns: [ViewChangeTable.Column])
-      -> ViewChangeItem?
-    {
-      for column in columns {
-        if let row = rows.first(where: { $0.deliveries[column]?.record.status.isPending == true }) {
-          return .delivery(row.id, column)
-        }
+  /// Moves on from a message that has been dealt with, to a NEW-VIEW or else within the same column.
+  mutating func selectNextUndelivered(in table: ViewChangeTable, from replica: ReplicaID) {
+    let all: [(item: ViewChangeItem, isPending: Bool)] = table.messages(from: replica)
+    let pending: [ViewChangeItem] = all.rotated { $0.item == tableSelection }.filter(\.isPending)
+      .map(\.item)
+    movesOn = !pending.isEmpty
+    guard movesOn, pending[0] != tableSelection else { return }
+    func urgency(_ item: ViewChangeItem) -> Int {
+      switch (item, tableSelection) {
+      case (.delivery(.newView, _), _): 0
+      case (.delivery(_, let column), .delivery(_, let previous)) where column == previous: 1
+      default: 2
       }
-      return nil
     }
-    let recipientColumns: [ViewChangeTable.Column] = table.deliveryColumns.filter {
-      $0.recipient == replica
-    }
-    return firstPendingItem(table.newViewRows, recipientColumns) ?? firstPendingItem(
-      table.newViewRows, table.deliveryColumns)
-      ?? firstPendingItem(
-        table.viewChangeRows.filter { $0.sender == replica }, table.deliveryColumns)
-      ?? firstPendingItem(table.viewChangeRows, table.deliveryColumns)
+    choose(pending.min { urgency($0) < urgency($1) }, in: table)
+  }
+
+  /// With MACs, delivering a VIEW-CHANGE that the new primary already has brings it the ACKs.
+  func acknowledgementActions(in scene: Scene) -> [OfferedAction] {
+    guard scene.settings.usesMACs, !scene.isInGradedExercise,
+      case .delivery(let id, let column)? = tableSelection, case let table = table(in: scene),
+      let row = table.rows.first(where: { $0.id == id }),
+      row.deliveries[column]?.needsAcknowledgement == true,
+      let commands = scene.world.commandsToAcknowledge(viewChangeOf: row.sender, for: table.view)
+    else { return [] }
+    return [
+      OfferedAction(
+        action: .deliver, title: "Deliver its ACKs", hint: "deliver ACKs", commands: commands)
+    ]
   }
 
   fileprivate mutating func moveHorizontally(

@@ -98,7 +98,9 @@ struct ViewChangeDrawing: Drawing {
       size.rows >= table.members.count + 16 ? reserveRows([ViewChangeLine()]) : []
     let extraReplicaRowCount: Int = min(
       table.viewChangeRows.count - replicaRowCount,
-      max(freeRows - (table.members.count > 4 ? 3 : 2), 0))
+      max(
+        freeRows
+          - (table.members.count <= 4 ? 2 : table.requestFates?.oldLogs.count ?? 0 > 2 ? 4 : 3), 0))
     (replicaRowCount, freeRows) = (
       replicaRowCount + extraReplicaRowCount, freeRows - extraReplicaRowCount
     )
@@ -108,11 +110,13 @@ struct ViewChangeDrawing: Drawing {
     let legend: [ViewChangeLine] = reserveRows(text: grid.legend)
     let selectedSequence: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
     var notes: NoteLayout = NoteLayout(
-      captions.notes(selecting: selectedSequence), width: size.columns)
+      captions.notes(selecting: selectedSequence), width: size.columns,
+      hint: "\(scene.keyLabel(.actionsMenu)) and Show details list them all")
     notes.addNotes(upTo: .rejection, rows: &freeRows)
     if isSelectedReplicaInTable {
       caption = reserveRows(text: selectionCaption(table, width: size.columns))
     }
+    notes.lengthenFates(rows: &freeRows)
     let gapBelow: [ViewChangeLine] = reserveRows([ViewChangeLine()])
     if !display.isBigMode { notes.addNotes(upTo: .background, rows: &freeRows) }
     if !display.isBigMode, size.rows >= 24 { notes.addNotes(upTo: .detail, rows: &freeRows) }
@@ -233,7 +237,7 @@ struct ViewChangeDrawing: Drawing {
     let selection: SelectedItem = tab.selection(in: scene)
     var hints: [(Action, String)] = []
     if case .replica(let id) = selection {
-      if !table.items.isEmpty {
+      if table.hasBegun, !table.items.isEmpty {
         hints.append((.onTab(ViewChangeAction.move(1)), "select a message"))
       }
       if !world.isCrashed(id) { hints.append((.fireTimer, "time out now")) }
@@ -248,59 +252,5 @@ struct ViewChangeDrawing: Drawing {
       (0...hints.count).reversed().map { selectionLabel + scene.keyHints(hints.prefix($0)) } + [
         [selectionLabel[1]]
       ])
-  }
-}
-
-/// Chooses which explanatory notes fit below the table.
-///
-/// Notes are chosen by importance but shown in their original order.
-private struct NoteLayout {
-  private let notes: [ViewChangeNote]
-  private let width: Int
-  private var linesByNoteIndex: [Int: [[Span]]] = [:]
-
-  init(_ notes: [ViewChangeNote], width: Int) { (self.notes, self.width) = (notes, width) }
-
-  var lines: [ViewChangeLine] {
-    linesByNoteIndex.sorted { $0.key < $1.key }.flatMap(\.value).map {
-      ViewChangeLine(text: $0, width: width)
-    }
-  }
-
-  /// Adds the notes that are at least as important as `lowestImportance`, as far as `rows` allows.
-  ///
-  /// Each note first gets its shortest wording. If rows are left over, the most important notes get
-  /// their longest wording instead.
-  mutating func addNotes(upTo lowestImportance: ViewChangeNote.Importance, rows: inout Int) {
-    let indicesByImportance: [Int] = notes.indices.filter {
-      linesByNoteIndex[$0] == nil && notes[$0].importance <= lowestImportance
-    }
-    .sorted { (notes[$0].importance, $0) < (notes[$1].importance, $1) }
-    for index in indicesByImportance where rows > 0 {
-      let wordings: [[[Span]]] = notes[index].wordings.map { wrapped($0, notes[index].importance) }
-      guard let shortest = wordings.min(by: { $0.count < $1.count }), shortest.count <= rows else {
-        continue
-      }
-      linesByNoteIndex[index] = shortest
-      rows -= shortest.count
-    }
-    for index in indicesByImportance where notes[index].importance <= .proposalChoice {
-      guard let currentLines = linesByNoteIndex[index] else { continue }
-      let longestWording: [[Span]] = wrapped(notes[index].wordings[0], notes[index].importance)
-      guard longestWording.count - currentLines.count <= rows else { continue }
-      linesByNoteIndex[index] = longestWording
-      rows -= longestWording.count - currentLines.count
-    }
-  }
-
-  private func wrapped(_ text: String, _ importance: ViewChangeNote.Importance) -> [[Span]] {
-    let style: Style =
-      switch importance {
-      case .problem, .rejection: Style(.fault)
-      case .selectedSequence: .plain.bold
-      case .detail: .muted
-      case .progress, .proposalChoice, .waiting, .background: .plain
-      }
-    return [Span(text, style)].wrapped(width: width)
   }
 }

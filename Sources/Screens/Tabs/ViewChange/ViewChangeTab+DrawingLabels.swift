@@ -30,13 +30,13 @@ extension ViewChangeDrawing {
   }
 
   func symbol(of delivery: ViewChangeTable.Delivery) -> String {
-    text(scene.glyph(of: delivery.needsAcknowledgement ? .kept : delivery.record.status.category))
+    delivery.laterView != nil
+      ? text(glyphs.arrowRight)
+      : text(
+        scene.glyph(of: delivery.needsAcknowledgement ? .kept : delivery.record.status.category))
   }
 
-  func spans(of entry: ViewChangeTable.Entry, isWide: Bool) -> [Span] {
-    func name(_ digest: Digest) -> Span {
-      Span(scene.requestLabel(digest), Style(scene.requestColour(of: digest), .bold))
-    }
+  private func spans(of entry: ViewChangeTable.Entry, isWide: Bool) -> [Span] {
     let gap: String = isWide ? " " : ""
     return switch entry {
     // A bogus digest is displayed as "made-up". That label is long, so omit the view number to keep
@@ -45,11 +45,7 @@ extension ViewChangeDrawing {
       [name(digest)]
     case .preparedOrAccepted(let digest, let view):
       [name(digest)] + (view.map { [Span("\(gap)(\($0.name))")] } ?? [])
-    case .prePrepared(let digest):
-      [
-        Span(scene.requestLabel(digest), Style(scene.requestColour(of: digest))),
-        Span("\(gap)(Q)", .muted),
-      ]
+    case .prePrepared(let digest): [name(digest)]
     case .proposed(let digest):
       [
         digest == Batch.null.digest
@@ -64,6 +60,68 @@ extension ViewChangeDrawing {
 }
 
 extension ViewChangeDrawing {
+  /// Returns a cell of the table: for a PBFT replica, its old log's entry and what it has reported.
+  func cell(
+    _ n: SequenceNumber, of row: ViewChangeTable.Row, in table: ViewChangeTable, isWide: Bool
+  ) -> [Span] {
+    guard case .viewChange = row.id, let logs = table.requestFates?.oldLogs else {
+      let executed: [Span] =
+        row.hasEntries
+        ? []
+        : world.executedDigest(at: n, by: row.sender).map {
+          [Span(scene.shortRequestLabel($0), .muted)]
+        } ?? []
+      let entry: [Span] = row.entries[n].map { spans(of: $0, isWide: isWide) } ?? executed
+      return entry.isEmpty ? [] : indent(in: table) + entry + executionMark(n, in: row)
+    }
+    let cell: LogCell? = logs[n]?.cells[row.sender.index]
+    let logged: [Span] =
+      (cell?.digest.map { [name($0)] } ?? [])
+      + (cell?.stateBeforeViewChange.map { [LogColumnDrawing(scene: scene).symbol(of: $0)] } ?? [])
+    switch row.entries[n] {
+    case .preparedOrAccepted(let digest, let view)?:
+      let isLogged: Bool = cell?.digest == digest
+      // Before view 2, every report is from view 0.
+      let showsView: Bool =
+        table.view.numberInEpoch > 1 && !formatter.isUnproposedBogusDigest(digest)
+      let report: [Span] =
+        [Span(text(glyphs.log.reportStart))] + (isLogged ? logged : [name(digest)])
+        + [Span(text(glyphs.log.reportEnd) + (showsView ? view.map { "v" + $0.name } ?? "" : ""))]
+      return isLogged || cell?.digest == nil ? report : [" "] + logged + report
+    case .prePrepared(let digest)?:
+      return [" "] + logged + (cell?.digest == digest ? [] : [name(digest)]) + [Span("(Q)", .muted)]
+    default: return logged.isEmpty ? [] : [" "] + logged
+    }
+  }
+
+  /// Returns the space that aligns a letter with those in brackets.
+  func indent(in table: ViewChangeTable) -> [Span] { table.requestFates == nil ? [] : [" "] }
+
+  /// Returns the meanings of the marks in the cells of some sequence numbers.
+  func logLegend(_ numbers: [SequenceNumber], in table: ViewChangeTable) -> [String] {
+    guard let logs = table.requestFates?.oldLogs else { return [] }
+    let entries: [ViewChangeTable.Entry] = table.viewChangeRows.flatMap { row in
+      numbers.compactMap { row.entries[$0] }
+    }
+    var legend: [String] = []
+    if entries.contains(where: { if case .preparedOrAccepted = $0 { true } else { false } }) {
+      legend.append(
+        "\(text(glyphs.log.reportStart)) \(text(glyphs.log.reportEnd)) reported as prepared")
+    }
+    if entries.contains(where: { if case .prePrepared = $0 { true } else { false } }) {
+      legend.append("(Q) reported as pre-prepared")
+    }
+    return legend
+      + numbers.flatMap { logs[$0]?.cells ?? [] }.compactMap(\.stateBeforeViewChange).uniqued().map
+    {
+      "\(LogColumnDrawing(scene: scene).symbol(of: $0).text) \(formatter.name(of: $0))"
+    }
+  }
+
+  private func name(_ digest: Digest) -> Span {
+    Span(scene.requestLabel(digest), Style(scene.requestColour(of: digest), .bold))
+  }
+
   /// Returns a mark if the row's replica has executed the request that the row shows.
   func executionMark(_ n: SequenceNumber, in row: ViewChangeTable.Row) -> [Span] {
     guard case .viewChange = row.id, let digest = world.executedDigest(at: n, by: row.sender) else {
@@ -72,5 +130,16 @@ extension ViewChangeDrawing {
     let mark: [Span] = [Span(text(glyphs.done), .success)]
     if case .preparedOrAccepted(digest, _)? = row.entries[n] { return mark }
     return row.hasEntries ? [] : mark
+  }
+}
+
+extension LogCell {
+  /// The state as it was in the old view; nil if the log had nothing to show.
+  fileprivate var stateBeforeViewChange: State? {
+    switch state {
+    case .reachedInEarlierView(let phase): .reached(phase)
+    case .unused, .gap, .aboveHighWatermark: nil
+    default: state
+    }
   }
 }

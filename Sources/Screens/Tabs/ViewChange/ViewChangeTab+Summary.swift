@@ -55,7 +55,7 @@ extension ViewChangeTab {
       notes: captions.notes(selecting: nil).filter { $0.importance <= .rejection }.map {
         $0.wordings[0]
       }
-      .map { [Span($0)] })
+      .map { [Span($0)] } + [grid.legend].compactMap(\.self))
   }
 }
 

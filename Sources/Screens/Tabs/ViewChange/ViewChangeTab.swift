@@ -17,6 +17,10 @@ struct ViewChangeTab: TabDefinition {
   var selectedItemViewNumber: View?
   /// The view-change events found so far on the current branch.
   var viewChangeEvents: EventArchive = EventArchive(of: .viewChanges)
+  /// The fates that were last computed, with the steps of the branch at which they hold.
+  var cachedFates: (branchID: Int, steps: ClosedRange<Int>, value: RequestFates)?
+  /// Whether the selection moves on to another undelivered message once its own is gone.
+  var movesOn: Bool = false
 
   static let title: String = "View change"
   static let shortDescription: String =
@@ -30,7 +34,7 @@ struct ViewChangeTab: TabDefinition {
       "select the previous delivery or sequence number"),
     keyBinding(
       [.down, .character("j")], "↓ j", ViewChangeAction.move(1), "select",
-      "select the next delivery or sequence number; from a replica, select its message in flight",
+      "select the next item: the undelivered messages, then the sequence numbers, then the rest",
       rank: 1),
     keyBinding(
       [.tab], "Tab", ViewChangeAction.moveHorizontally(1), "column",
@@ -66,10 +70,17 @@ struct ViewChangeTab: TabDefinition {
     }
   }
 
-  mutating func clearSelection() { tableSelection = nil }
+  mutating func clearSelection() { (tableSelection, movesOn) = (nil, false) }
+
+  mutating func showLatestViewChange() { (view, tableSelection, movesOn) = (nil, nil, true) }
 
   func actions(in scene: Scene) -> [OfferedAction] {
-    [OfferedAction(action: .onTab(ViewChangeAction.showDetails), title: "Show details")]
+    acknowledgementActions(in: scene) + [
+      OfferedAction(action: .onTab(ViewChangeAction.showDetails), title: "Show details")
+    ]
+      + (tableSelection == nil && scene.world.supports(.certificates)
+        && scene.world.highestViews.requested == View(0)
+        && !scene.isInLesson ? [.endViewAction] : [])
   }
 
   /// Returns the parts of the screen that this tab draws.
@@ -81,9 +92,16 @@ struct ViewChangeTab: TabDefinition {
     guard context.scene.tab == .viewChange else { return }
     viewChangeEvents.follow(context.history, atMost: HistoryLookupCache.historyChunksPerUpdate)
     context.lastScannedStep = viewChangeEvents.lastVisitedStep(of: context.history)
-    if tableSelection != nil {
-      tableSelection = selectedItem(in: table(in: context.scene))
+    let (table, history): (ViewChangeTable, History) = (table(in: context.scene), context.history)
+    if tableSelection != nil, selectedItem(in: table) == nil { clearSelection() }
+    guard viewChangeEvents.lastVisitedStep(of: history) >= history.step else { return }
+    cachedFates = table.requestFates.map { fates in
+      (
+        history.branches[history.branch].id,
+        fates.finalStep.map { $0...Int.max } ?? history.step...history.step, fates
+      )
     }
+    if movesOn { selectNextUndelivered(in: table, from: context.cursor.replica) }
   }
 
   static let plainModeCommands: [TabQuery] = [

@@ -1,0 +1,131 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Scenarios
+internal import Simulation
+
+extension SharedState {
+  /// The sequence number of the selected replica's cell in the log grid, if a cell is selected.
+  var selectedCell: SequenceNumber? {
+    cursor.tab == .cluster && cursor.focus == .replicas && cursor.client == nil
+      ? cursor.sequence : nil
+  }
+}
+
+/// Sets up a situation on the log grid, and changes the view in it.
+extension Model {
+  private var limitedAssignment: Assignment? {
+    guard let attempt = lesson?.assignmentProgress?.attempt, !attempt.isSolved else { return nil }
+    return attempt.assignment.hasLimits ? attempt.assignment : nil
+  }
+
+  /// The actions on the selected cell, whose commands are worked out only when they are performed.
+  var cellActions: [OfferedAction] {
+    guard let n = selectedCell, world.supports(.certificates), limitedAssignment == nil else {
+      return []
+    }
+    let isHeld: Bool = world.isHoldingBack(n, from: replica)
+    return [
+      OfferedAction(
+        action: .deliver,
+        title: "Advance \(n.label) to \(world.nextPhase(of: n, at: replica).name)",
+        hint: "advance"),
+      OfferedAction(
+        action: .deliverAllCopies, title: "Advance \(n.label) at all replicas", hint: "all"),
+      OfferedAction(
+        action: .drop, title: "\(isHeld ? "Release" : "Hold back") its messages for \(n.label)",
+        hint: isHeld ? "release" : "hold"),
+      .endViewAction,
+    ]
+  }
+
+  /// Returns false if no cell is selected, or the action is not one on a cell.
+  mutating func actOnCell(_ action: Action) -> Bool {
+    guard let n = selectedCell, [.deliver, .deliverAllCopies, .drop].contains(action) else {
+      return false
+    }
+    if !world.supports(.certificates) {
+      showError("cells can be set up only in PBFT; press ↓ to select a message")
+    } else if limitedAssignment != nil {
+      showError("cells cannot be set up in this task; press ↓ to select a message")
+    } else if action == .drop {
+      toggleHolding(n)
+    } else {
+      performPlanned(
+        action == .deliver
+          ? .advance(replica, world.nextPhase(of: n, at: replica), n) : commandToAdvanceColumn(n))
+    }
+    return true
+  }
+
+  /// The replicas that are furthest behind move first, unless they cannot.
+  private func commandToAdvanceColumn(_ n: SequenceNumber) -> Command {
+    let phases: [Milestone] = world.members.replicas
+      .filter {
+        !world.isCrashed($0) && !world.isHoldingBack(n, from: $0) && world.lastExecuted(of: $0) < n
+      }
+      .map { world.nextPhase(of: n, at: $0) }.uniqued().sorted()
+    let possible: Milestone? = phases.first {
+      world.validationError(for: .advance(nil, $0, n)) == nil
+    }
+    return .advance(nil, possible ?? phases.last ?? .executed, n)
+  }
+
+  private mutating func toggleHolding(_ n: SequenceNumber) {
+    let commands: [Command] = world.commandsToToggleHolding(n, from: replica)
+    let messages: String =
+      "The messages for \(n.label) in view \(world.summary(of: replica).view.name)"
+    let sentence: String =
+      world.isHoldingBack(n, from: replica)
+      ? "\(messages) can reach \(replica) again." : "\(messages) are held back from \(replica)."
+    setUp(commands, as: commands[0], [sentence])
+  }
+
+  /// Performs `advance` or `end-view`, or shows why that is impossible.
+  mutating func performPlanned(_ command: Command) {
+    if let reason = limitedAssignment?.rejectionReason(for: command) { return showError(reason) }
+    do throws(CommandError) {
+      switch command {
+      case .advance(let id, let phase, let n):
+        let plan: AdvancePlan = try world.planAdvance(of: id, to: phase, n)
+        guard !plan.commands.isEmpty else {
+          return showNotice(
+            "\(id?.description ?? "every replica") has already \(phase.name) \(n.label)")
+        }
+        setUp(plan.commands, as: command, plan.sentences(phase, n), following: n)
+      case .endView:
+        let plan: EndViewPlan = try EndViewPlan(world)
+        guard setUp(plan.commands, as: command, plan.sentences, asking: world.endViewQuestion)
+        else {
+          return
+        }
+        (cursor.tab, display.isZoomed) = (.viewChange, false)
+        cursor.select(plan.replicas[0])
+        tabs[ViewChangeTab.self].showLatestViewChange()
+      default: begin(typed: PendingWork(command, in: history))
+      }
+    } catch { showError(error.description) }
+  }
+
+  /// Gives commands as a question of their own, so that taking it back leaves earlier ones in place.
+  @discardableResult
+  private mutating func setUp(
+    _ commands: [Command], as name: Command, _ sentences: [String],
+    following n: SequenceNumber? = nil, asking words: String = ""
+  ) -> Bool {
+    let work: PendingWork = PendingWork(name, in: history)
+    let plan: PlannedQuestion = PlannedQuestion(
+      words: words, commands: commands, ownIndices: Set(commands.indices))
+    guard var question = perform(plan) else { return false }
+    question.isTakenBackWhole = true
+    history.store(question)
+    playback.undoLog.record(from: question.start, in: history)
+    leaveTour(unlessItExpects: name)
+    (overlay, isRunning, playback.hasOwnWork) = (nil, false, true)
+    showCommandNotice(name.text, display.isPlainMode ? sentences[0] : nil, work)
+    show(
+      ShownRound(step: history.step, sentences: sentences, sequence: n), comingFrom: history.step)
+    return true
+  }
+}

@@ -1,0 +1,143 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The lines below the replicas' rows: the counts, the NEW-VIEW, the footer and the legend.
+extension ViewChangeGrid {
+  /// With MACs, the new primary may hold VIEW-CHANGEs that it cannot count yet.
+  var countLabel: String { scene.settings.usesMACs ? "counted" : "held" }
+
+  /// Returns the horizontal line between the VIEW-CHANGE rows and the NEW-VIEW rows.
+  ///
+  /// The line includes `remark` and any counts of collected VIEW-CHANGEs, such as `2 of 3`.
+  func separator(remark: String) -> ViewChangeLine {
+    let lineGlyphs: LineGlyphs = scene.glyphs.lightLines
+    let text: String = remark.isEmpty ? "" : Screens.text(lineGlyphs.horizontal) + " \(remark) "
+    let voteCountSegments: [TextSegment] = columns.recipientColumns.compactMap { column, span in
+      guard column.kind == table.deliveryColumns[0].kind,
+        let votes = table.voteCounts[column.recipient]
+      else {
+        return nil
+      }
+      let countText: String = "\(votes.receivedCount)/\(votes.requiredCount)"
+      return TextSegment(
+        columns: span,
+        spans: [
+          Span(
+            firstFitting(
+              span.count,
+              [
+                "\(votes.receivedCount) of \(votes.requiredCount)", countText,
+                "\(votes.receivedCount)",
+              ]),
+            Style(.viewChange)
+          ).highlighted(if: scene.highlights.includes(.viewChanges, of: column.recipient))
+        ])
+    }
+    let availableWidth: Int = columns.dividerX - text.columns
+    let label: String =
+      voteCountSegments.isEmpty
+      ? ""
+      : firstFitting(
+        availableWidth - 1,
+        [" \(table.deliveryColumns[0].kind.pluralName) \(countLabel) ", " \(countLabel) ", ""])
+    let horizontalLine: String = String(
+      repeating: Screens.text(lineGlyphs.horizontal), count: max(availableWidth - label.columns, 0))
+    let spans: [Span] = [
+      Span(text, .label), Span(horizontalLine, Style(.frame)), Span(label, .label),
+      Span(Screens.text(lineGlyphs.teeLeft), Style(.frame)),
+    ]
+    return ViewChangeLine(
+      [TextSegment(columns: 0..<columns.dividerX + 1, spans: spans)] + voteCountSegments)
+  }
+
+  func newViewLine(at index: Int) -> ViewChangeLine {
+    let row: Row = table.newViewRows[index]
+    let style: Style = (row.status == .sent ? Style(.viewChange, .bold) : .label).markedAsChanged(
+      if: row.step == scene.world.step)
+    let label: TextSegment = TextSegment(
+      columns: columns.senderColumnRange,
+      spans: [Span(captions.name(ofResult: index), style)].highlighted(if: isHighlighted(row)))
+    let deliveryRange: Range<Int> = columns.dividerX + 2..<max(width, columns.dividerX + 2)
+    let notSentText: String = firstFitting(
+      deliveryRange.count, (table.isAbandoned ? [] : ["not sent yet"]) + ["not sent"])
+    let notSentNotice: [TextSegment] =
+      row.status == .sent || columns.recipientColumns.isEmpty || !row.deliveries.isEmpty
+      ? [] : [TextSegment(columns: deliveryRange, spans: [Span(notSentText, .muted)])]
+    return ViewChangeLine(
+      [label, divider] + (row.hasEntries ? messageContentCells(of: row) : [])
+        + deliveryCells(of: row)
+        + notSentNotice)
+  }
+
+  /// The table's footer line, with the NEW-VIEW's status.
+  ///
+  /// If there is room, it shows the timers of the replicas whose current view is `table.view`. In
+  /// PBFT with signatures, it also labels the min-s and max-s columns once those values are known.
+  var footer: ViewChangeLine {
+    var segments: [TextSegment] = [
+      TextSegment(
+        columns: columns.senderColumnRange,
+        spans: [Span(captions.statusLabel(for: table.newViewRows[0]), .muted)]),
+      divider,
+    ]
+    if let newViewDerivation = table.derivations.first, newViewDerivation.areProposalsDetermined,
+      !newViewDerivation.viewChanges.isEmpty,
+      newViewDerivation.decisionWithMACs == nil
+    {
+      segments.append(
+        TextSegment(columns: columns.checkpointColumnRange, spans: [Span("min-s", .muted)]))
+      if let maxSColumn = columns.sequenceColumns.first(where: {
+        $0.n == newViewDerivation.expectedProposals.maxS
+      }
+      ),
+        maxSColumn.n > newViewDerivation.expectedProposals.minS
+      {
+        segments.append(
+          TextSegment(
+            columns: maxSColumn.span.lowerBound..<columns.dividerX, spans: [Span("max-s", .muted)]))
+      }
+    }
+    var timerBars: [TextSegment] = []
+    for (column, span) in columns.recipientColumns
+    where scene.world.summary(of: column.recipient).view == table.view {
+      guard
+        column
+          == columns.recipientColumns.last(where: { $0.column.recipient == column.recipient })?
+          .column
+      else { continue }
+      let bar: Span = scene.timerBar(column.recipient, width: span.count)
+      if bar.columns > 0, bar.columns <= span.count {
+        timerBars.append(TextSegment(columns: span, spans: [bar]))
+      }
+    }
+    if let firstRange = columns.recipientColumns.first?.span, let bar = timerBars.first,
+      bar.columns != firstRange
+    {
+      let label: String = firstFitting(firstRange.count, ["timeout in", "timer:", ""])
+      segments.append(TextSegment(columns: firstRange, spans: [Span(label, .muted)]))
+    }
+    return ViewChangeLine(segments + timerBars)
+  }
+
+  /// The legend for the table's symbols, as far as it fits; nil if the table needs none.
+  var legend: [Span]? {
+    let visibleDeliveries: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
+      columns.recipientColumns.compactMap { row.deliveries[$0.column] }
+    }
+    let deliveryEntries: [String] = visibleDeliveries.filter {
+      !columns.showsDeliveryStatusAsText && $0.record.status != .own && $0.record.status != .unsent
+    }.map {
+      "\(drawing.symbol(of: $0)) \(captions.statusLabel(for: $0))"
+    }.uniqued()
+    let logEntries: [String] = drawing.logLegend(columns.sequenceColumns.map(\.n), in: table)
+    var legendEntries: [String] = logEntries.prefix(1) + deliveryEntries + logEntries.dropFirst()
+    while legendEntries.count > 1, legendEntries.joined(separator: "   ").columns > width {
+      legendEntries.removeLast()
+    }
+    return legendEntries.isEmpty ? nil : [Span(legendEntries.joined(separator: "   "), .muted)]
+  }
+}

@@ -1,0 +1,149 @@
+import Cells
+import Evidence
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `The fate of each request` {
+  private static let threeRequests = #"\ G G G \ G \ 2 g g"#
+
+  @Test(
+    arguments: [
+      (#"\ 2 g g 0 c % O"#, ["A keeps seq 1: R2 reported it as prepared."]),
+      (
+        #"\ 2 g g % g down g"#,
+        [
+          "R2 not in V 0 ‹A▄›", "O lacks A: R2 prepared it, but its VIEW-CHANGE is not in V.",
+          "Nobody had committed it. R1 proposes it afresh, again at seq 1.",
+        ]
+      ),
+      (
+        #"\ 1 x G G G % O esc"#,
+        ["R1 ★ timed out 0 ·", "R1 learns only its digest from V, and fetches the request."]
+      ),
+      (
+        #"\ 3 g g g % O esc"#,
+        ["R3 does not execute it again. The others execute it once it commits in view 1."]
+      ),
+      (
+        threeRequests + " % g g",
+        [
+          "R2 timed out 0 ‹A✓› B▂ ‹C▄›", "NEW-VIEW (O) 0 A null C",
+          "C keeps seq 3: R2 reported it as prepared. Nobody had executed it. "
+            + "B loses seq 2: nobody reported it as prepared. R1 proposes it again at seq 4. "
+            + "A keeps seq 1:",
+        ]
+      ),
+      (
+        #"\ G x 1 x 2 x 3 g g"#,
+        ["it needs COMMITs from 3 prepared replicas, and can get only 1 (R0, R1, R2: held back)"]
+      ),
+    ] as [(String, [String])])
+  func `an exam situation takes at most 15 keys`(keys: String, answer: [String]) throws {
+    var driver = try ScreenDriver("")
+    #expect(driver.pressKeys(keys) <= 15)
+    driver.expectPhrases(answer)
+  }
+
+  @Test func `an executed request commits again, and is not executed again`() throws {
+    var driver = try ScreenDriver("")
+    driver.pressKeys("O c O")
+    driver.expect("A keeps seq 1. It commits again, but is not executed again.")
+    driver.pressKeys("esc V")
+    driver.expect("It commits again, but is not executed again.")
+  }
+
+  @Test func `a request that was only pre-prepared has a fate too`() throws {
+    var driver = try ScreenDriver("")
+    let arrows = String(repeating: "right ", count: 7)
+    #expect(driver.pressKeys("O n n right right down g X \(arrows) 0 c V 2 f 3 f O esc") <= 25)
+    driver.expect(
+      "R0 ✗ crashed A✓ B▂ C▂", "B loses seq 2: nobody reported it as prepared.",
+      "C keeps seq 3: R1 and R2 reported it as prepared.", "A keeps seq 1:")
+  }
+
+  @Test func `undelivered messages come first, and g moves on to the next`() throws {
+    var driver = try ScreenDriver("")
+    driver.pressKeys("c V 2 f 3 f down")
+    var browsing = driver
+    for link in ["R3 to R1", "R2 to R1", "R3 to R2", "R2 to R3"] {
+      browsing.expect("Selected: the VIEW-CHANGE from \(link)")
+      browsing.press(.down)
+    }
+    for next in ["VIEW-CHANGE from R2 to R1", "NEW-VIEW from R1 to R3", "NEW-VIEW from R1 to R2"] {
+      driver.type("g")
+      driver.expect("Selected: the \(next)")
+    }
+  }
+
+  @Test func `a count agrees with its column`() throws {
+    var driver = try ScreenDriver("", "cut R1<>R2; cut R1<>R3; cut R2<>R3")
+    driver.pressKeys("O V /")
+    driver.expect("now v2", "the sender's later VIEW-CHANGE has replaced this one")
+    let table = driver.model.tabs[ViewChangeTab.self].table(in: driver.scene)
+    #expect(table.voteCounts.count == 3)
+    for column in table.deliveryColumns {
+      guard let count = table.voteCounts[column.recipient] else { continue }
+      let counted = table.viewChangeRows.compactMap { $0.deliveries[column] }.count {
+        $0.laterView == nil
+          ? $0.record.status.category == .counted : column.recipient != table.primary
+      }
+      #expect(count.receivedCount == counted)
+    }
+  }
+
+  @Test func `of two requests at one number, the later view's is kept`() throws {
+    var driver = try ScreenDriver("")
+    driver.pressKeys(#"\ 1 x 2 g g % g down g C 1 g 3 g g % g down g"#)
+    driver.resize(120, 36)
+    driver.expect(
+      "‹A▄›v0", "‹B▄›v1", "B keeps seq 1: R3 reported it",
+      "A loses seq 1 to B: a report from view 1 overrides that of R2 from view 0.")
+  }
+
+  @Test func `the rounds, the outcome and the web page state the tab's fates`() throws {
+    var driver = try ScreenDriver("")
+    driver.pressKeys(Self.threeRequests + " 0 c %")
+    let stops = driver.model.answerStops(ofQuestion: 1)
+    let line = "B loses seq 2: nobody reported it as prepared. R1 proposes it again at seq 4."
+    #expect(stops[0].question == "the view changes with seq 3 prepared at R2")
+    #expect(stops[1].text.contains("(C keeps seq 3, B loses seq 2 and A keeps seq 1)"))
+    #expect(stops[1].panel?.notes.contains { $0.text.hasPrefix("B loses seq 2") } == true)
+    #expect(stops.contains { $0.text.contains("commit A without executing it again") })
+    #expect(stops.last?.text.contains(line) == true)
+    #expect(stops.last?.text.contains("R1, R2 and R3 are made to time out; R1 takes over.") == true)
+  }
+
+  @Test(arguments: [(4, 80, 24), (7, 80, 24), (16, 80, 24), (4, 60, 20), (7, 120, 36)])
+  func `no request is left out without a mark`(replicas: Int, columns: Int, rows: Int) throws {
+    var driver = try ScreenDriver(
+      "n=\(replicas) clients=5", "advance all prepared 5", "end-view", "run until R1 view 1")
+    driver.resize(columns, rows)
+    let page = driver.words(of: "page")
+    let shown = page.matches(of: #/[A-E] (keeps|loses) seq/#).count
+    let cut = page.firstMatch(of: #/\+ (\d) more request/#).flatMap { Int($0.1) } ?? 0
+    #expect(shown + cut == 5, "\(page)")
+  }
+
+  @Test func `a fate does not show what happens later`() throws {
+    var driver = try ScreenDriver("")
+    driver.pressKeys(#"\ G G G % g g"#)
+    let step = driver.model.history.step
+    driver.pressKeys("O esc")
+    driver.expect("It commits again")
+    driver.command("goto \(step)")
+    driver.expect("It is not executed again.")
+    driver.press(.stepBack)
+    driver.expect("So far, A keeps seq 1")
+  }
+
+  @Test func `a tentative execution is redone or undone`() throws {
+    var driver = try ScreenDriver("tentative=on")
+    driver.pressKeys(#"\ 2 g g % g g"#)
+    driver.expect("R2 must redo a tentative execution.")
+    driver.pressKeys("U % g down g")
+    driver.expect("Its tentative execution is undone.")
+  }
+}
