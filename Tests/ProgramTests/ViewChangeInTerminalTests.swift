@@ -19,7 +19,7 @@ extension ProgramInTerminal {
       try runningProgram.type("g2")
       try runningProgram.press(.down, "Down")
       try runningProgram.type("g")
-      #expect(try await runningProgram.waitUntilScreenMatches().contains("seq 1 gets A"))
+      #expect(try await runningProgram.waitUntilScreenMatches().contains("A keeps seq 1"))
 
       try runningProgram.type("1")
       try runningProgram.press(.down, "Down")

@@ -91,14 +91,14 @@ package struct RequestFate: Hashable, Sendable {
   }
 
   /// Whether the request was finished before the view change, which changes nothing for it.
-  package var isRoutine: Bool { rank >= 3 }
+  package var isRoutine: Bool { rank >= 4 }
 
   /// The order in which fates are stated, from the most surprising.
   var rank: Int {
     switch decision {
     case .replaced: wasCommitted ? -1 : 1
-    case .kept: isExecutedByAllRunning ? 3 : executedBy.isEmpty && reporters.count == 1 ? 0 : 2
-    case .checkpointed: 4
+    case .kept: isExecutedByAllRunning ? 4 : !executedBy.isEmpty ? 3 : reporters.count == 1 ? 0 : 2
+    case .checkpointed: 5
     }
   }
 

@@ -24,7 +24,7 @@ extension EventFormatter {
     case .preparedIn(let view): "in view \(view.name)"
     case .fetching: "fetching"
     case .discarded: progress.digest == nil ? "state fetched" : "checkpointed"
-    case .waitsFor(let n): "after seq \(n.number)"
+    case .waitsFor(let n): "needs seq \(n.number)"
     case .replacedBy(let digest): "now holds \(name(of: digest))"
     case .rolledBack(let view): "from view \(view.name)"
     case .unverified: "invalid MAC"

@@ -101,7 +101,7 @@ extension World {
       let ids: [ReplicaID] = members.replicas.filter { hasReached(phase, n, at: $0) }
       if !ids.isEmpty {
         return
-          "the view changes with \(n.label) \(phase.name) at \(ids.map(Principal.replica).names)"
+          "\(n.label) is \(phase.name) at \(ids.map(Principal.replica).names), and the view changes"
       }
     }
     return "the view changes now"

@@ -117,6 +117,8 @@ extension CauseFormatter {
       let fault: RunFault = causes.faults[index]
       switch fault.command {
       case .fire(_, .viewChange), .deliver: return false
+      case .holdLink(let links)
+      where links.filter.views?.upperBound ?? View(.max) < words.outcome.progress.view: return false
       case .drop, .hold, .each: return fault.firstActStep ?? 0 > lastForcedStep
       default: return true
       }
@@ -127,7 +129,10 @@ extension CauseFormatter {
         : $0.finding.nodes.with("time") + " out")
         + (all.count > 1 ? " for \(words.formatter.label($0.view))" : "")
     }
-    return ([acts(faults)] + checks(on: faults) + timeouts + takeover + rescue).filter {
+    let parts: [[String]] = [
+      [acts(faults)], [timeouts[0]], checks(on: faults), Array(timeouts[1...]), takeover, rescue,
+    ]
+    return parts.joined().filter {
       !$0.isEmpty
     }
   }

@@ -47,13 +47,13 @@ struct FateFormatter {
     case .checkpointed(let n): return ["the view starts from checkpoint \(n.number)"]
     case .kept:
       let report: String = "\(names(fate.reporters)) reported it"
-      let brief: String = fate.reporters.count > 2 ? "V reports it" : report
+      let brief: String = fate.reporters.count > 2 ? "\(fate.reporters.count) reported it" : report
       return fate.executedBy.isEmpty
         ? [
           "\(report) as prepared, so \(all.primary) cannot rule out a commit",
-          "\(brief) as prepared", brief,
+          "\(report) as prepared", brief,
         ]
-        : ["\(report) as prepared", "\(brief) as prepared", brief]
+        : ["\(report) as prepared", "\(report) as prepared", brief]
     case .replaced: break
     }
     if let own = fate.reportedView {
@@ -75,6 +75,8 @@ struct FateFormatter {
         "nobody reported it as prepared"
       ]
     }
+    // Against another report, this one might have lost even as part of V.
+    guard fate.chosenView == nil else { return ["no VIEW-CHANGE in V reports it"] }
     let outside: [Principal] = fate.preparedOutsideV.map(Principal.replica)
     let isOne: Bool = outside.count == 1
     return [
@@ -146,10 +148,15 @@ struct FateFormatter {
   var summary: [String] {
     let notable: [RequestFate] = all.fates.filter { !$0.isRoutine }
     let finished: [RequestFate] = all.fates.filter { $0.isRoutine && $0.decision == .kept }
-    var lines: [String] = notable.prefix(notable.count > 3 ? 2 : 3).map { wordings($0)[1] }
+    var lines: [String] = notable.prefix(notable.count > 3 ? 2 : 3).map { fate in
+      let executesAsUsual: Bool =
+        fate.decision == .kept && (fate.executedBy + fate.rolledBackBy).isEmpty
+        && !fate.mustBeFetched
+      return executesAsUsual ? "\(decision(fate)): \(reasons(fate)[1])." : wordings(fate)[1]
+    }
     if lines.count < notable.count {
       lines.append(
-        "The View change tab has \(notable.count - lines.count) more unfinished requests.")
+        "The View change tab has \(notable.count - lines.count) more requests.")
     }
     if finished.count == 1 { lines.append("\(decision(finished[0])). \(execution(finished[0]))") }
     if finished.count > 1 {

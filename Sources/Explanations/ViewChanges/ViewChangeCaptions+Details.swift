@@ -43,12 +43,11 @@ extension ViewChangeCaptions {
   /// Describes how the new view's proposal for sequence number `n` is chosen; empty in protocols
   /// other than PBFT.
   package func details(of n: SequenceNumber) -> [String] {
-    fateWordings.filter { $0.sequence == n }.map { $0.wordings[0] }
-      + table.derivations.flatMap { derivation in
-        derivation.rows.filter { $0.sequence == n }.flatMap {
-          pbftFormatter?.details($0, derivation) ?? []
-        }
+    table.derivations.flatMap { derivation in
+      derivation.rows.filter { $0.sequence == n }.flatMap {
+        pbftFormatter?.details($0, derivation) ?? []
       }
+    } + fateWordings.filter { $0.sequence == n }.map { $0.wordings[0] }
   }
 
   private var oldLogLines: [String] {

@@ -44,7 +44,7 @@ extension ViewChangeCaptions {
         })
     ]
     notes += table.derivations.flatMap(pbftFormatter.newViewRejections).map {
-      ViewChangeNote(.rejection, ["NEW-VIEW: \($0)."])
+      ViewChangeNote(.problem, ["NEW-VIEW: \($0)."])
     }
     notes += pbftFormatter.viewChangeRejections.map { ViewChangeNote(.rejection, [$0 + "."]) }
     notes += waitingReplicaNotes + laterViewNotes + comingTimeoutNotes + timeoutNotes
@@ -131,9 +131,9 @@ extension ViewChangeCaptions {
     ]
   }
 
-  /// The line of each request; none while the table hides O.
+  /// The line of each request; none while a question is open.
   var fateWordings: [(sequence: SequenceNumber, wordings: [String])] {
-    guard let all = table.requestFates, !table.derivations.isEmpty else { return [] }
+    guard let all = table.requestFates, !hidesAnswers else { return [] }
     let words: FateFormatter = FateFormatter(all, formatter)
     return all.fates.map { ($0.sequence, words.wordings($0)) }
   }

@@ -13,6 +13,8 @@ package struct ViewChangeCaptions: Sendable {
   let world: World
   /// The replicas that, by the diagnosis, time out before they enter the table's view.
   let replicasTimingOut: [ReplicaID]
+  /// Whether the diagnosis is withheld, because it could give away the answer to a question.
+  let hidesAnswers: Bool
   let formatter: EventFormatter
   /// The formatter for a PBFT view change; nil for Viewstamped Replication and Multi-Paxos.
   let pbftFormatter: ViewChangeFormatter?
@@ -22,6 +24,7 @@ package struct ViewChangeCaptions: Sendable {
     _ symbols: ViewChangeFormatter.Symbols
   ) {
     (self.table, self.world, self.formatter) = (table, world, formatter)
+    hidesAnswers = diagnosis == nil
     replicasTimingOut =
       diagnosis?.timeoutsInViewChanges.filter { $0.view == table.view }.map(\.replica) ?? []
     pbftFormatter =

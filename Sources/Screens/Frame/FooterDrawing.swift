@@ -119,7 +119,7 @@ struct FooterDrawing: ClickableDrawing {
       case _ where scene.omitsDetails && binding.action != .continueOrPause: continue
       case _ where binding.action.needsSelection && offeredAction?.hint == nil: continue
       case .actionsMenu where offeredActions.isEmpty: continue
-      case .endView: (priority, order) = (-55, 21)
+      case .endView: (priority, order) = (tab == .cluster ? -55 : -7, 21)
       case _ where binding.action.actsOnMessage && isNodeSelected: (priority, order) = (-60, 20)
       case .runOrPause where !model.isPastLastStop: continue
       case .onTab(ClusterAction.moveInLog(1)): break

@@ -115,6 +115,10 @@ extension LogColumnDrawing {
         (symbol(of: .fetched), "not executed, but part of a fetched state"),
         (symbol(of: .incomplete), "the proposal's request is missing or cannot be verified"),
         (heldMark, "the messages for this entry are held back from the replica"),
+        (
+          .symbol(word: text(glyphs.log.reportStart) + " " + text(glyphs.log.reportEnd)),
+          "a VIEW-CHANGE reports the entry as prepared"
+        ),
         (symbol(of: .tentative), "executed before it committed"),
         (symbol(of: .rolledBack), "such an execution was undone"),
       ]

@@ -29,7 +29,9 @@ extension Model {
     return [
       OfferedAction(
         action: .deliver,
-        title: "Advance \(n.label) to \(world.nextPhase(of: n, at: replica).name)",
+        title: world.hasUnstableCheckpoint(n, at: replica)
+          ? "Make checkpoint \(n.number) stable"
+          : "Advance \(n.label) to \(world.nextPhase(of: n, at: replica).name)",
         hint: "advance"),
       OfferedAction(
         action: .deliverAllCopies, title: "Advance \(n.label) at all replicas", hint: "all"),
@@ -52,24 +54,29 @@ extension Model {
     } else if action == .drop {
       toggleHolding(n)
     } else {
-      performPlanned(
-        action == .deliver
-          ? .advance(replica, world.nextPhase(of: n, at: replica), n) : commandToAdvanceColumn(n))
+      advance(n, at: action == .deliver ? replica : nil)
     }
     return true
   }
 
-  /// The replicas that are furthest behind move first, unless they cannot.
-  private func commandToAdvanceColumn(_ n: SequenceNumber) -> Command {
-    let phases: [Milestone] = world.members.replicas
-      .filter {
-        !world.isCrashed($0) && !world.isHoldingBack(n, from: $0) && world.lastExecuted(of: $0) < n
-      }
+  /// In a whole column (nil), the replicas that are furthest behind move first, unless they cannot.
+  private mutating func advance(_ n: SequenceNumber, at id: ReplicaID?) {
+    let ids: [ReplicaID] =
+      id.map { [$0] }
+      ?? world.members.replicas.filter { !world.isCrashed($0) && !world.isHoldingBack(n, from: $0) }
+    let phases: [Milestone] = ids.filter { world.lastExecuted(of: $0) < n }
       .map { world.nextPhase(of: n, at: $0) }.uniqued().sorted()
     let possible: Milestone? = phases.first {
-      world.validationError(for: .advance(nil, $0, n)) == nil
+      world.validationError(for: .advance(id, $0, n)) == nil
     }
-    return .advance(nil, possible ?? phases.last ?? .executed, n)
+    let unstable: [ReplicaID] = ids.filter { world.hasUnstableCheckpoint(n, at: $0) }
+    guard possible == nil, !unstable.isEmpty else {
+      return performPlanned(.advance(id, possible ?? phases.last ?? .executed, n))
+    }
+    do throws(CommandError) {
+      let commands: [Command] = try world.commandsToStabilise(n, at: unstable)
+      setUp(commands, ["Checkpoint \(n.number) is stable at \(EventFormatter.list(unstable))."])
+    } catch { showError(error.description) }
   }
 
   private mutating func toggleHolding(_ n: SequenceNumber) {
@@ -79,7 +86,7 @@ extension Model {
     let sentence: String =
       world.isHoldingBack(n, from: replica)
       ? "\(messages) can reach \(replica) again." : "\(messages) are held back from \(replica)."
-    setUp(commands, as: commands[0], [sentence])
+    setUp(commands, [sentence])
   }
 
   /// Performs `advance` or `end-view`, or shows why that is impossible.
@@ -111,19 +118,21 @@ extension Model {
   /// Gives commands as a question of their own, so that taking it back leaves earlier ones in place.
   @discardableResult
   private mutating func setUp(
-    _ commands: [Command], as name: Command, _ sentences: [String],
+    _ commands: [Command], as name: Command? = nil, _ sentences: [String],
     following n: SequenceNumber? = nil, asking words: String = ""
   ) -> Bool {
-    let work: PendingWork = PendingWork(name, in: history)
+    let work: PendingWork = PendingWork(commands[0], in: history)
     let plan: PlannedQuestion = PlannedQuestion(
       words: words, commands: commands, ownIndices: Set(commands.indices))
     guard var question = perform(plan) else { return false }
     question.isTakenBackWhole = true
     history.store(question)
     playback.undoLog.record(from: question.start, in: history)
-    leaveTour(unlessItExpects: name)
+    leaveTour(unlessItExpects: commands[0])
     (overlay, isRunning, playback.hasOwnWork) = (nil, false, true)
-    showCommandNotice(name.text, display.isPlainMode ? sentences[0] : nil, work)
+    let more: String = commands.count > 1 ? "; and \(commands.count - 1) more" : ""
+    showCommandNotice(
+      name?.text ?? commands[0].text + more, display.isPlainMode ? sentences[0] : nil, work)
     show(
       ShownRound(step: history.step, sentences: sentences, sequence: n), comingFrom: history.step)
     return true

@@ -15,9 +15,12 @@ extension AdvancePlanner {
           "\(primary) does not assign seq \(next.number) yet",
           help: "let it execute seq \(self[primary].lastExecuted.next.number) first")
       }
-      if !deliver(newRequests(to: primary), until: isProposed) {
+      // What a backup relays after a view change is an old request, so a client's own comes first.
+      if !deliver(
+        newRequests(to: primary).filter { $0.from == $0.message.author }, until: isProposed)
+      {
         let client: ClientID = try sendRequest(for: next, to: primary)
-        guard deliver(newRequests(to: primary), until: isProposed) else {
+        guard deliver(newRequests(of: client, to: primary), until: isProposed) else {
           throw CommandError("\(primary) does not get or does not propose \(client)'s request")
         }
       }
@@ -35,9 +38,10 @@ extension AdvancePlanner {
       && !self[primary].log.slots.contains { $0.batch?.requests.contains(request) == true }
   }
 
-  private func newRequests(to primary: ReplicaID) -> [Envelope] {
+  private func newRequests(of client: ClientID? = nil, to primary: ReplicaID) -> [Envelope] {
     messages(.request, to: .replica(primary)).filter {
-      if case .request(let request) = $0.message { isNew(request, to: primary) } else { false }
+      guard case .request(let request) = $0.message else { return false }
+      return request.client == client ?? request.client && isNew(request, to: primary)
     }
   }
 
@@ -46,21 +50,27 @@ extension AdvancePlanner {
     -> ClientID
   {
     let clients: [Client] = plan.world.clients.filter { !$0.id.isAdministrator }
-    let ready: Client? =
-      clients.first { $0.outstandingRequest == nil }
-      ?? clients.first { $0.outstandingRequest.map { isNew($0, to: primary) } == true }
-      ?? clients.first { $0.queue.isEmpty && plan.world.settings.maxOutstanding > 1 }
-      ?? clients.first(where: deliverResult)
+    func hasRequest(_ client: Client, newTo replicas: [ReplicaID]) -> Bool {
+      client.outstandingRequest.map { request in replicas.allSatisfy { isNew(request, to: $0) } }
+        == true
+    }
+    let preferences: [(Client) -> Bool] = [
+      { hasRequest($0, newTo: self.plan.world.machines) }, { $0.outstandingRequest == nil },
+      { hasRequest($0, newTo: [primary]) }, deliverResult,
+      { $0.queue.isEmpty && self.plan.world.settings.maxOutstanding > 1 },
+    ]
+    var ready: Client?
+    for isReady in preferences where ready == nil { ready = clients.first(where: isReady) }
     guard let id = ready?.id else {
       throw CommandError(
         "no client is free to send a request for seq \(n.number): each waits for a result",
         help: "execute a request first, or start again with `set clients=\(clients.count + 1)`")
     }
-    if plan.world.clients[id.index].outstandingRequest.map({ isNew($0, to: primary) }) != true {
+    if !hasRequest(plan.world.clients[id.index], newTo: [primary]) {
       try add(plan.world.newRequests(of: [id])[0])
     }
     // A client that does not know the new primary reaches it by sending to all replicas.
-    if newRequests(to: primary).isEmpty { try add(.fire(.client(id), .retry)) }
+    if newRequests(of: id, to: primary).isEmpty { try add(.fire(.client(id), .retry)) }
     return id
   }
 

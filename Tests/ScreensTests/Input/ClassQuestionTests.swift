@@ -30,7 +30,8 @@ import Testing
     driver.pressKeys("] ] V 0 f 1 f 2 f 3 f")
     for sender in [first, second] {
       #expect(driver.pressKeys("\(sender) down g") <= 4)
-      driver.expect("[arrived ✓]", "Selected: the VIEW-CHANGE from R\(sender) to R1")
+      #expect(
+        driver.text.contains(try Regex("R\(sender) timed out .*│ arrived ✓")), "\(driver.text)")
     }
     let omittedReplica = try #require([0, 2, 3].first { $0 != first && $0 != second })
     driver.expect(
@@ -49,8 +50,8 @@ import Testing
     Question(
       "One replica executed, the others only prepared, and the primary dies",
       "1 b o n l y space e x enter } 0 c V )",
-      "R1 ★ joined 0 A (0)", "R2 timed out 0 A (0)", "R3 timed out 0 A (0)", "NEW-VIEW (O) 0 A",
-      "seq 1 gets A"),
+      "R1 ★ joined 0 ‹A✓›", "R2 timed out 0 ‹A▄›", "R3 timed out 0 ‹A▄›", "NEW-VIEW (O) 0 A",
+      "A keeps seq 1"),
     Question(
       "What if the primary is only slow?", within: 6, "b s l enter )", "view 1 primary R1",
       "faulty 0/1", "R0>* +5s"),
@@ -90,7 +91,7 @@ import Testing
       "seq 1: the NEW-VIEW omits this seq, but V requires A"),
     Question(
       "What if the PRE-PREPARE reaches only one backup?", "1 b p a r t i a l enter ] ) V",
-      "view 1 primary R1", "O is empty"),
+      "view 1 primary R1", "O lacks A"),
     Question(
       "What if the primary ignores alice?", "b c e n right enter ] ] ]", "1 null prepared",
       "1 not sent", "Waiting for a timeout"),

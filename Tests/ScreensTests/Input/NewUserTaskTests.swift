@@ -82,7 +82,7 @@ import Testing
     for index in 1...3 {
       guard let timer = timer(driver, of: index) else { continue }
       #expect(
-        driver.text.contains(try Regex("R\(index) (★ )?not yet +times out in ■")), "\(driver.text)"
+        driver.text.contains(try Regex("R\(index) (★ )?not yet .*times out in ■")), "\(driver.text)"
       )
       var driverShowingDetails = driver
       driverShowingDetails.pressKeys("\(index) enter enter")
@@ -129,10 +129,10 @@ import Testing
     #expect(
       newView.prePrepares[0].digest == replica(driver, 2).log[SequenceNumber(1)]?.prePrepare?.digest
     )
-    let senderNames = newView.viewChanges.map { "\($0.replica)" }.sorted().joined(separator: " ")
+    let senderNames = newView.viewChanges.map { "\($0.replica)" }.sorted().joinedAsList()
     driver.expect(
       "NEW-VIEW (O) 0 A",
-      "seq 1 gets A: A is the only prepared request (view 0, reported by \(senderNames))")
+      "A keeps seq 1: \(senderNames) reported it as prepared")
     #expect(driver.shows("view 1  primary R1"))
   }
 

@@ -38,8 +38,10 @@ import Testing
     ("big on\npoint R0 values", "x = a"), ("show network\npoint R1 values", "x = a"),
     ("show diagram\npoint sent REQUEST alice>*", "request ►"),
     ("show quorums 2\npoint R1 prepared 2", "1 of 2"),
-    ("fire R2 view-change\nshow view-change\npoint sent VIEW-CHANGE R2>*", "R2 timed out 0 A (0)✓"),
-    ("fire R2 view-change\nbig on\nshow view-change\npoint R2 seq 1", "A (0)✓"),
+    (
+      "fire R2 view-change\nshow view-change\npoint sent VIEW-CHANGE R2>*", "R2 timed out 0 ‹A✓› B▂"
+    ),
+    ("fire R2 view-change\nbig on\nshow view-change\npoint R2 seq 1", "‹A✓›"),
   ])
   func `exactly the target is highlighted, until the user steps away`(lines: String, text: String)
     throws

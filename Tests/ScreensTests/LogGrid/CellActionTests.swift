@@ -68,6 +68,17 @@ import Testing
     #expect(!driver.model.world.inFlight.contains { $0.isHeld })
   }
 
+  @Test func `after execution, g and G make a checkpoint stable`() throws {
+    var driver = try ScreenDriver("K=2 L=4")
+    driver.pressKeys(#"\ G G G \ 2 g g g g"#)
+    driver.expect("R2 needs CHECKPOINTs from 3 replicas that have executed seq 2")
+    driver.pressKeys("G G G g % g g")
+    #expect(driver.model.world.pbftReplica(ReplicaID(0))?.lowWatermark == .zero)
+    driver.expect("O omits B at seq 2: the view starts from checkpoint 2.")
+    driver.pressKeys("U G")
+    driver.expect("Checkpoint 2 is stable at R0, R1 and R3.")
+  }
+
   @Test func `G goes on without a replica that cannot follow`() throws {
     var driver = try ScreenDriver("", "cut R0>R3")
     driver.pressKeys(#"\ G G G"#)

@@ -130,6 +130,7 @@ struct LogGridTests {
     try driver.click(on: "□")
     #expect(driver.model.replica == ReplicaID(3) && driver.model.cursor.sequence?.number == 1)
     try driver.click(on: "□")
+    try driver.click(on: "Explain what it waits for")
     driver.expect("Why R3 has not pre-prepared seq 1")
     driver.pressKeys("esc 0 y")
     driver.expect("R0 executed A at seq 1.", "Checkpoint 5 is stable")

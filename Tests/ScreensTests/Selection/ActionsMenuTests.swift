@@ -81,7 +81,7 @@ import Testing
     driver.expect("[held]", "Selected: the NEW-VIEW from R1 to R3")
     try driver.click(on: "held]")
     try driver.click(on: "Deliver now")
-    driver.expect("[entered ✓]", "R3 enters view 1")
+    driver.expect("[in flight] entered ✓", "R3 enters view 1")
   }
 
   @Test func `the / key searches the actions menu`() throws {

@@ -62,9 +62,13 @@ import Testing
     } else if let scenario = model.lesson?.scenario {
       other = ScenarioPlayer(scenario, keepsRulesEnabled: true).history.world.configuration
     }
-    let omitted =
+    let asked =
       plan.effect != .none
       ? [] : plan.question.ownIndices.isEmpty ? plan.commands : plan.question.ownCommands
+    let omitted = try asked.flatMap {
+      $0.isPlanned
+        ? try model.history.world(at: #require(model.currentQuestion).start).expand($0) : [$0]
+    }
     let trace = model.history.traceEvents(in: 1...model.history.step).joined()
     func events(_ configuration: Configuration, omitting omitted: [Command]) -> [AnyHashable] {
       var configuration = configuration

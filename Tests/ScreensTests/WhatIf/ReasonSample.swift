@@ -127,7 +127,7 @@ struct ReasonSample: CustomTestStringConvertible {
         (
           "O",
           [
-            "starts without B and C", "Why view 1 drops C at seq 3",
+            "O lacks B: R3 prepared it", "O lacks C", "Why view 1 drops C at seq 3",
             "R3 are lost, which leaves R3 behind",
           ], ["keeps A"]
         )

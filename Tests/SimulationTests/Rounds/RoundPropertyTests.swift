@@ -30,7 +30,7 @@ import Testing
         let first = history.step + 1
         try history.perform(.next(.round))
         stops.append(history.step)
-        sentence = RoundFormatter(round, in: history.world).sentences[0]
+        sentence = RoundFormatter(round, in: history).sentences[0]
         let judge = RoundJudge(history, since: first, check: check)
         judge.checkSentence(sentence)
         judge.checkViewChanges(in: round)

@@ -17,7 +17,7 @@ extension DiagramDrawing {
     let isTitleLast: Bool =
       prefersLegend && world.lastSequence.number <= max(diagram.digests.count, 1)
     var captionParts: [[Span]] = [[Span(formatter.title(of: diagram), .plain.bold)]]
-    if diagram.arrows.isEmpty, scene.cursor.sequence != nil {
+    if diagram.arrows.isEmpty, let n = scene.cursor.sequence, n <= world.lastSequence {
       captionParts.append([
         Span("no message about it in the last few hundred steps", Style(.notice))
       ])

@@ -18,6 +18,11 @@ struct NoteLayout {
     (self.notes, self.width, self.hint) = (notes, width, hint)
   }
 
+  /// The number of requests that have neither a line nor a mention, because no row was free.
+  var unmentionedFateCount: Int {
+    notes.indices.count { notes[$0].importance == .fate && linesByNoteIndex[$0] == nil }
+  }
+
   var lines: [ViewChangeLine] {
     linesByNoteIndex.sorted { $0.key < $1.key }.flatMap(\.value).map {
       ViewChangeLine(text: $0, width: width)
@@ -27,7 +32,7 @@ struct NoteLayout {
   /// Adds the notes that are at least as important as `lowestImportance`, as far as `rows` allows.
   ///
   /// Each note first gets its shortest wording. If rows are left over, the most important notes get
-  /// their longest wording instead.
+  /// their longest wording instead; the requests' lines get theirs in `lengthenFates`.
   mutating func addNotes(upTo lowestImportance: ViewChangeNote.Importance, rows: inout Int) {
     let indicesByImportance: [Int] = notes.indices.filter {
       linesByNoteIndex[$0] == nil && notes[$0].importance <= lowestImportance

@@ -54,7 +54,7 @@ struct ViewChangeColumns {
       table.sequences.count, table.deliveryColumns.count
     )
     func columnsFit(_ entry: Int, _ cell: Int, sequences: Int = table.sequences.count) -> Bool {
-      max(sequences * (entry + 1), 7) + recipientCount * (cell + 1) <= availableWidth
+      max(sequences * (entry + 1), 8) + recipientCount * (cell + 1) <= availableWidth
     }
     showsDeliveryStatusAsText = columnsFit(
       preferred.narrowSequenceColumnWidth, Self.statusTextWidth, sequences: min(sequenceCount, 4))
@@ -63,7 +63,7 @@ struct ViewChangeColumns {
     usesLongLabels = columnsFit(preferred.wideSequenceColumnWidth, recipientColumnWidth)
     let sequenceColumnWidth: Int =
       usesLongLabels ? preferred.wideSequenceColumnWidth : preferred.narrowSequenceColumnWidth
-    let minSequenceAreaWidth: Int = max(min(sequenceCount, 3) * (sequenceColumnWidth + 1), 7)
+    let minSequenceAreaWidth: Int = max(min(sequenceCount, 3) * (sequenceColumnWidth + 1), 8)
     let visibleRecipientCount: Int = min(
       recipientCount, max((availableWidth - minSequenceAreaWidth) / (recipientColumnWidth + 1), 2))
     let remainingWidth: Int = max(

@@ -85,7 +85,8 @@ struct ViewChangeDrawing: Drawing {
     let heading: [ViewChangeLine] = reserveRows([grid.headings[0]]) + [grid.headings[1]]
     let stageLines: [ViewChangeLine] = reserveRows(
       text: stageLine(table, captions, width: size.columns))
-    let footer: [ViewChangeLine] = reserveRows([grid.footer])
+    let footer: [ViewChangeLine] =
+      table.hasBegun || table.sequences.isEmpty ? reserveRows([grid.footer]) : []
     // If the table already highlights the selected replica, the "Selected:" caption adds little, so
     // important notes get screen rows before the caption does.
     let isSelectedReplicaInTable: Bool =
@@ -131,12 +132,18 @@ struct ViewChangeDrawing: Drawing {
       "\(text($0.1)) \($0.0) more"
     }.joined(
       separator: " ")
+    let remarks: [String] = [
+      scrollIndicatorText,
+      notes.unmentionedFateCount == 0 ? "" : "+ \(pluralised(notes.unmentionedFateCount, "note"))",
+    ]
     let replicaLines: [ViewChangeLine] = table.viewChangeRows[
       firstVisibleIndex..<firstVisibleIndex + replicaRowCount
     ].map(
       grid.viewChangeLine(for:))
     let body: [ViewChangeLine] =
-      heading + replicaLines + [grid.separator(remark: scrollIndicatorText)] + newViewLines + footer
+      heading + replicaLines + [
+        grid.separator(remark: remarks.filter { !$0.isEmpty }.joined(separator: " "))
+      ] + newViewLines + footer
       + legend
     let padding: [ViewChangeLine] = Array(repeating: ViewChangeLine(), count: max(freeRows, 0))
     return [title, stageLines, gapAbove, body, gapBelow, notes.lines, padding, caption].flatMap(

@@ -85,7 +85,10 @@ extension ViewChangeDrawing {
       let showsView: Bool =
         table.view.numberInEpoch > 1 && !formatter.isUnproposedBogusDigest(digest)
       let report: [Span] =
-        [Span(text(glyphs.log.reportStart))] + (isLogged ? logged : [name(digest)])
+        [Span(text(glyphs.log.reportStart))]
+        + (isLogged
+          ? logged
+          : [name(digest)] + (cell?.state == .checkpointed ? executionMark(n, in: row) : []))
         + [Span(text(glyphs.log.reportEnd) + (showsView ? view.map { "v" + $0.name } ?? "" : ""))]
       return isLogged || cell?.digest == nil ? report : [" "] + logged + report
     case .prePrepared(let digest)?:
@@ -103,6 +106,13 @@ extension ViewChangeDrawing {
     let entries: [ViewChangeTable.Entry] = table.viewChangeRows.flatMap { row in
       numbers.compactMap { row.entries[$0] }
     }
+    let cells: [LogCell] = numbers.flatMap { n in
+      table.viewChangeRows.compactMap { row in
+        (logs[n]?.cells[row.sender.index]).flatMap {
+          $0.digest != nil || row.entries[n] == nil ? $0 : nil
+        }
+      }
+    }
     var legend: [String] = []
     if entries.contains(where: { if case .preparedOrAccepted = $0 { true } else { false } }) {
       legend.append(
@@ -112,10 +122,9 @@ extension ViewChangeDrawing {
       legend.append("(Q) reported as pre-prepared")
     }
     return legend
-      + numbers.flatMap { logs[$0]?.cells ?? [] }.compactMap(\.stateBeforeViewChange).uniqued().map
-    {
-      "\(LogColumnDrawing(scene: scene).symbol(of: $0).text) \(formatter.name(of: $0))"
-    }
+      + cells.compactMap(\.stateBeforeViewChange).uniqued().map {
+        "\(LogColumnDrawing(scene: scene).symbol(of: $0).text) \(formatter.name(of: $0))"
+      }
   }
 
   private func name(_ digest: Digest) -> Span {

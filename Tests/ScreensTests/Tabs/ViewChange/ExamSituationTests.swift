@@ -96,7 +96,7 @@ import Testing
 
   @Test func `of two requests at one number, the later view's is kept`() throws {
     var driver = try ScreenDriver("")
-    driver.pressKeys(#"\ 1 x 2 g g % g down g C 1 g 3 g g % g down g"#)
+    driver.pressKeys(#"\ 1 x 2 g g % g down g C 3 g g % g down g"#)
     driver.resize(120, 36)
     driver.expect(
       "‹A▄›v0", "‹B▄›v1", "B keeps seq 1: R3 reported it",
@@ -108,7 +108,7 @@ import Testing
     driver.pressKeys(Self.threeRequests + " 0 c %")
     let stops = driver.model.answerStops(ofQuestion: 1)
     let line = "B loses seq 2: nobody reported it as prepared. R1 proposes it again at seq 4."
-    #expect(stops[0].question == "the view changes with seq 3 prepared at R2")
+    #expect(stops[0].question == "seq 3 is prepared at R2, and the view changes")
     #expect(stops[1].text.contains("(C keeps seq 3, B loses seq 2 and A keeps seq 1)"))
     #expect(stops[1].panel?.notes.contains { $0.text.hasPrefix("B loses seq 2") } == true)
     #expect(stops.contains { $0.text.contains("commit A without executing it again") })

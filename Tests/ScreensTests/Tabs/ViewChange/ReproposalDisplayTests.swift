@@ -40,7 +40,7 @@ import Testing
         allowedPhrases.contains { reason.contains($0) } && reason.contains("view 0"),
         "\(step): \(reason)")
       #expect(reason.contains(#/R1 ha[sd] only the digest of A/#), "\(step): \(reason)")
-      #expect(driver.shows("seq 1 gets A"), "\(step): \(driver.text)")
+      #expect(driver.shows("A keeps seq 1"), "\(step): \(driver.text)")
     }
     #expect(checkedStepCount > 40)
   }

@@ -77,8 +77,9 @@ import Testing
     let problem = driver.model.playLesson(to: 11)
     try #require(problem == nil)
     let text = driver.render(80, 24).text
-    #expect(text.containsWords("R3 ◆ forged 0 D (0)") && !text.containsWords("R3 ◆ ("), "\(text)")
-    #expect(text.containsWords("NEW-VIEW (O) 0 A B null D"), "\(text)")
+    #expect(text.containsWords("R3 ◆ forged 0 A✓‹D›") && !text.containsWords("R3 ◆ ("), "\(text)")
+    #expect(
+      text.containsWords("NEW-VIEW (O) 0 A B null D") && text.contains("+ 4 notes"), "\(text)")
   }
 
   @Test func `if two requests are reported as prepared, the tab explains which one is re-proposed`()
@@ -104,9 +105,9 @@ import Testing
     for (columns, rows) in [(80, 24), (120, 36)] {
       let text = driver.render(columns, rows).text
       #expect(
-        text.containsWords("NEW-VIEW (O) 0 null B") && text.containsWords("seq 1 gets null"),
+        text.containsWords("NEW-VIEW (O) 0 null B") && text.containsWords("A loses seq 1"),
         "\(text)")
-      #expect(text.containsWords("R2 timed out 0 A (Q) B (0)"), "\(text)")
+      #expect(text.containsWords("R2 timed out 0 A▂(Q) ‹B▇›"), "\(text)")
     }
   }
 

@@ -131,10 +131,10 @@ extension ViewChangeTabTests {
 
   @Test func `the View change tab shows only what had happened by the current step`() throws {
     var driver = try Self.crashLessonDriver(stop: 9)
-    #expect(driver.shows("R1, R2 and R3 entered view 1"))
+    #expect(driver.shows("4 check and enter ✓"))
     driver.press(.home)
     #expect(driver.shows("No view change yet"))
     driver.press(.end)
-    #expect(driver.shows("R1, R2 and R3 entered view 1"))
+    #expect(driver.shows("4 check and enter ✓"))
   }
 }

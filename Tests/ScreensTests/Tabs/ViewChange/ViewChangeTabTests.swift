@@ -121,7 +121,7 @@ import Testing
     throws
   {
     var driver = try Self.lessonDriver("2-primary-crash", stop: 4)
-    #expect(driver.text.contains(#/R0 ✗ crashed +│/#) && !driver.shows("time out now"))
+    #expect(driver.text.contains(#/R0 ✗ crashed +A✓ +B✓ +C▂ +│/#) && !driver.shows("time out now"))
     driver.pressKeys("2")
     driver.expect("f time out now")
   }
