@@ -24,13 +24,13 @@ extension World {
   /// are returned.
   package func inFlightMessages(matching pattern: LinkPattern, for action: CopyAction) -> [Envelope]
   {
-    inFlight.filter { envelope in
+    eventQueue.deliveries { envelope in
       switch action {
       case .deliver, .drop: pattern.matches(envelope)
       case .hold: pattern.matches(envelope) && !envelope.isHeld
       case .release: pattern.matches(envelope) && envelope.isHeld
       }
-    }.sorted { $0.id < $1.id }
+    }.map(\.envelope)
   }
 }
 

@@ -46,18 +46,11 @@ extension World {
     _ reference: MessageReference, isHeld: Bool? = nil
   ) throws(CommandError) -> (slot: Int, envelope: Envelope) {
     if case .described(let pattern) = reference { try check(pattern) }
-    let messages = eventQueue.allEvents.compactMap { entry -> (slot: Int, envelope: Envelope)? in
-      if case .delivery(let envelope) = entry.pending { (entry.slot, envelope) } else { nil }
-    }
-    let matchingMessages = messages.filter { Self.matches($0.envelope, reference) }
-    let preferredMessages = matchingMessages.filter {
-      isHeld == nil || $0.envelope.isHeld == isHeld
-    }
-    if let oldest = (preferredMessages.isEmpty ? matchingMessages : preferredMessages).min(by: {
-      $0.envelope.id < $1.envelope.id
-    }) {
+    let matching = eventQueue.deliveries { Self.matches($0, reference) }
+    if let oldest = matching.first(where: { $0.envelope.isHeld == isHeld }) ?? matching.first {
       return oldest
     }
+    let messages: [Envelope] = inFlight
     switch reference {
     case .number(let id):
       throw CommandError(
@@ -65,7 +58,7 @@ extension World {
           ? "there is no message #\(id)" : "message #\(id) is no longer in flight",
         help: messages.isEmpty
           ? "no messages are in flight"
-          : "messages in flight include \(messages.prefix(6).map { "#\($0.envelope.id)" }.joined(separator: ", "))"
+          : "messages in flight include \(messages.prefix(6).map { "#\($0.id)" }.joined(separator: ", "))"
       )
     case .described(let pattern):
       if let builtInProtocol = `protocol`, builtInProtocol.toleratesOnlyCrashes,

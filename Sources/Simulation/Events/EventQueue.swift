@@ -202,6 +202,17 @@ struct EventQueue: Sendable {
     keys.compactMap { key in pendingEvent(at: key.storageIndex).map { (key.storageIndex, $0) } }
   }
 
+  /// Returns the matching messages, oldest first, without sorting the whole queue.
+  func deliveries(where isMatch: (Envelope) -> Bool) -> [(slot: Int, envelope: Envelope)] {
+    var found: [(slot: Int, envelope: Envelope)] = []
+    for key in unorderedKeys {
+      if case .delivery(let envelope)? = pendingEvent(at: key.storageIndex), isMatch(envelope) {
+        found.append((key.storageIndex, envelope))
+      }
+    }
+    return found.sorted { $0.envelope.id < $1.envelope.id }
+  }
+
   /// The running timers of replicas and clients, in order of expiry.
   var pendingTimers: [PendingTimer] {
     timerKeys.sorted().compactMap { timers[$0.storageIndex].pendingTimer }

@@ -70,6 +70,9 @@ extension World {
   /// Whether the replica is active, and no NEW-VIEW for a later view is on its way to it.
   func isActiveInLatestView(_ id: ReplicaID) -> Bool {
     guard let status = viewStatus(of: id), status.isActive else { return false }
+    guard machines.contains(where: { replicas[$0.index].enteredView > status.view }) else {
+      return true
+    }
     return !inFlight.contains {
       $0.to == .replica(id) && $0.message.kind == .newView && !$0.isHeld
         && $0.message.view ?? status.view > status.view
