@@ -96,7 +96,7 @@ package struct RequestFate: Hashable, Sendable {
   /// The order in which fates are stated, from the most surprising.
   var rank: Int {
     switch decision {
-    case .replaced: wasCommitted ? -1 : 1
+    case .replaced: wasCommitted ? -1 : (reporters + preparedOutsideV).isEmpty ? 1 : 0
     case .kept: isExecutedByAllRunning ? 4 : !executedBy.isEmpty ? 3 : reporters.count == 1 ? 0 : 2
     case .checkpointed: 5
     }

@@ -65,12 +65,15 @@ extension AdvancePlan {
     var steps: [String] =
       enteringReplicas.isEmpty
       ? [] : ["\(enteringReplicas.map(Principal.replica).names) accepted the NEW-VIEW"]
-    for command in commands {
-      if case .fire(let client, _) = command { steps.append("\(client) resent a request to all") }
-      guard case .request(let client, _) = command else { continue }
-      steps.append(
-        "\(client) \(answeredClients.contains(client) ? "got a result and " : "")sent a request")
-    }
+    var (senders, resenders): ([Principal], [Principal]) = ([], [])
+    for case .request(let client, _) in commands { senders.append(.client(client)) }
+    for case .fire(let client, _) in commands { resenders.append(client) }
+    let clientSteps: [([Principal], String)] = [
+      (answeredClients.map(Principal.client), "got a result"),
+      (senders, senders.count == 1 ? "sent a request" : "sent requests"),
+      (resenders, "resent a request to all"),
+    ]
+    steps += clientSteps.filter { !$0.0.isEmpty }.map { "\($0.names) \($1)" }
     steps += others(reaching: .prePrepared, n).filter(world.isLeading).map {
       "the primary \($0) pre-prepared it"
     }
@@ -94,14 +97,23 @@ extension EndViewPlan {
 }
 
 extension World {
-  /// The question that `end-view` asks, with the furthest phase of the last sequence number.
+  /// The question that `end-view` asks, with the furthest phase of the latest request.
   package var endViewQuestion: String {
-    let n: SequenceNumber = lastSequence
-    for phase in Milestone.all(in: .pbft).reversed() where n > .zero {
-      let ids: [ReplicaID] = members.replicas.filter { hasReached(phase, n, at: $0) }
-      if !ids.isEmpty {
+    let replicas: [Replica] = pbftReplicas.filter { !isFaulty($0.id) }
+    let proposals: [PrePrepare] = replicas.flatMap(\.log.slots).compactMap(\.prePrepare)
+    guard let latest = proposals.max(by: { ($0.view, $0.sequence) < ($1.view, $1.sequence) }) else {
+      return "the view changes now"
+    }
+    let holders: [Replica] = replicas.filter {
+      $0.log[latest.sequence]?.prePrepare?.digest == latest.digest
+    }
+    for phase in Milestone.all(in: .pbft).reversed() {
+      let nodes: [Principal] = holders.filter { phase.isReached(latest.sequence, at: $0) }.map {
+        .replica($0.id)
+      }
+      if !nodes.isEmpty {
         return
-          "\(n.label) is \(phase.name) at \(ids.map(Principal.replica).names), and the view changes"
+          "\(formatter.name(of: latest.digest)) is \(phase.name) at \(nodes.names), and the view changes"
       }
     }
     return "the view changes now"

@@ -119,7 +119,7 @@ extension CauseFormatter {
       case .fire(_, .viewChange), .deliver: return false
       case .holdLink(let links)
       where links.filter.views?.upperBound ?? View(.max) < words.outcome.progress.view: return false
-      case .drop, .hold, .each: return fault.firstActStep ?? 0 > lastForcedStep
+      case .drop, .hold, .each, .fire: return fault.firstActStep ?? 0 > lastForcedStep
       default: return true
       }
     }

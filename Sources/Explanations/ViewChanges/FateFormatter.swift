@@ -70,13 +70,14 @@ struct FateFormatter {
           "view \(chosen.name) overrides view \(own.name)",
         ]
     }
+    let subject: String = fate.chosenView == nil ? "it" : formatter.name(of: fate.digest)
     guard !fate.preparedOutsideV.isEmpty else {
       return [
-        "nobody reported it as prepared"
+        "nobody reported \(subject) as prepared"
       ]
     }
     // Against another report, this one might have lost even as part of V.
-    guard fate.chosenView == nil else { return ["no VIEW-CHANGE in V reports it"] }
+    guard fate.chosenView == nil else { return ["no VIEW-CHANGE in V reports \(subject)"] }
     let outside: [Principal] = fate.preparedOutsideV.map(Principal.replica)
     let isOne: Bool = outside.count == 1
     return [
@@ -113,7 +114,10 @@ struct FateFormatter {
       }
       if fate.wasCommitted { return ["It had committed. " + proposal] }
       return fate.rolledBackBy.isEmpty
-        ? ["\(nobody) had committed it. " + proposal, proposal]
+        ? [
+          "\(nobody) had committed it. " + proposal, proposal,
+          fate.newSequence.map { "\(all.primary) proposes it again at \($0.label)." } ?? proposal,
+        ]
         : ["Its tentative execution is undone. " + proposal]
     }
   }

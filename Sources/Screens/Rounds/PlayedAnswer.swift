@@ -21,14 +21,17 @@ struct PlayedAnswer: Sendable {
     let all: [Round] = history.rounds(since: max(start - 1, 0))
     let rounds: [Round] = all.filter { $0.lastStep > start }.folded(
       to: Self.maxStopCount - 2, under: history.world.configuration)
-    let setUp: [String] =
-      all.first { $0.lastStep == start }.map { ShownRound($0, in: history).sentences } ?? []
+    let lastByHand: ShownRound? = all.first { $0.lastStep == start }.map {
+      ShownRound($0, in: history)
+    }
+    let setUp: [String] = lastByHand?.sentences ?? []
     let words: String = model.currentQuestion?.words.escapingControlCharacters ?? ""
     let title: String = words.isEmpty ? "What happens next?" : "What if: \(words)?"
     let question: [String] =
       setUp.map { words.isEmpty ? "\($0) \(title)" : "\(title) \($0)" } + [title]
     stops =
-      [ShownRound(step: start, sentences: question)] + rounds.map { ShownRound($0, in: history) }
+      [ShownRound(step: start, sentences: question, newView: lastByHand?.newView)]
+      + rounds.map { ShownRound($0, in: history) }
       + [model.shownRound ?? ShownRound(step: history.step, sentences: [outcome.paragraphs[0]])]
     (self.outcome, branchID) = (outcome, history.branches[history.branch].id)
   }

@@ -122,7 +122,7 @@ import Testing
     driver.pressKeys(#"\ 2 g g % g g g g"#)
     driver.expect("A keeps seq 1: R2 reported it as prepared", "from R1")
     driver.pressKeys("U % " + withoutR2)
-    driver.expect("O lacks A", "R1 proposes it afresh")
+    driver.expect("O lacks A", "again at seq 1.")
   }
 
   @Test func `plain mode has the sentences and the fates`() throws {

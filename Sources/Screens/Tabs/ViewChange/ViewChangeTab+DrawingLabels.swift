@@ -80,7 +80,9 @@ extension ViewChangeDrawing {
       + (cell?.stateBeforeViewChange.map { [LogColumnDrawing(scene: scene).symbol(of: $0)] } ?? [])
     switch row.entries[n] {
     case .preparedOrAccepted(let digest, let view)?:
-      let isLogged: Bool = cell?.digest == digest
+      // An entry that is only pre-prepared is from a later view than its report.
+      let isLogged: Bool =
+        cell?.digest == digest && cell?.stateBeforeViewChange != .reached(.prePrepared)
       // Before view 2, every report is from view 0.
       let showsView: Bool =
         table.view.numberInEpoch > 1 && !formatter.isUnproposedBogusDigest(digest)

@@ -47,6 +47,14 @@ import Testing
     driver.expectPhrases(answer)
   }
 
+  @Test func `three requests have a line each also if O lacks two`() throws {
+    var driver = try ScreenDriver("")
+    driver.pressKeys(Self.threeRequests + " % g down g")
+    driver.expect(
+      "O lacks C: R2 prepared it, but is not in V. R1 proposes it again at seq 3. O lacks B:",
+      "A keeps seq 1:")
+  }
+
   @Test func `an executed request commits again, and is not executed again`() throws {
     var driver = try ScreenDriver("")
     driver.pressKeys("O c O")
@@ -103,12 +111,30 @@ import Testing
       "A loses seq 1 to B: a report from view 1 overrides that of R2 from view 0.")
   }
 
+  @Test func `a report from an earlier view stands beside the log's entry`() throws {
+    var driver = try ScreenDriver("")
+    driver.pressKeys(#"\ G G % g g %"#)
+    driver.expect("R0 timed out 0 ‹A▄›v0", "R1 timed out 0 A▂‹A›v0")
+  }
+
+  @Test func `after an equivocation, each request has one line and its letter in the diagram`()
+    throws
+  {
+    var driver = try ScreenDriver("")
+    driver.pressKeys("e Z Z Z Z Z Z Z")
+    #expect(driver.text.contains(#/R3 backup.*B.*T.*A.*B/#), "\(driver.text)")
+    driver.type("O")
+    driver.expect(
+      "B loses seq 1 to A: nobody reported B as prepared. R1 proposes it again at seq 2. A keeps seq 1"
+    )
+  }
+
   @Test func `the rounds, the outcome and the web page state the tab's fates`() throws {
     var driver = try ScreenDriver("")
     driver.pressKeys(Self.threeRequests + " 0 c %")
     let stops = driver.model.answerStops(ofQuestion: 1)
     let line = "B loses seq 2: nobody reported it as prepared. R1 proposes it again at seq 4."
-    #expect(stops[0].question == "seq 3 is prepared at R2, and the view changes")
+    #expect(stops[0].question == "C is prepared at R2, and the view changes")
     #expect(stops[1].text.contains("(C keeps seq 3, B loses seq 2 and A keeps seq 1)"))
     #expect(stops[1].panel?.notes.contains { $0.text.hasPrefix("B loses seq 2") } == true)
     #expect(stops.contains { $0.text.contains("commit A without executing it again") })
