@@ -1,6 +1,6 @@
-package import PBFT
 internal import Evidence
 internal import Language
+package import PBFT
 package import Simulation
 
 /// The sentences for `advance` and `end-view`; each array holds versions, longest first.

@@ -1,6 +1,6 @@
-internal import PBFT
 internal import Cells
 internal import Language
+internal import PBFT
 internal import Simulation
 
 /// The menu of actions for the selected item, each with its shortcut.

@@ -1,9 +1,9 @@
-internal import Simulation
 internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
 internal import Scenarios
+internal import Simulation
 
 /// A selectable item of the view-change table: a message delivery or a sequence number.
 enum ViewChangeItem: Hashable, Sendable {
