@@ -9,6 +9,9 @@ import Testing
 @testable import Search
 @testable import pbftscope
 
+/// Tries every set of faults for up to four replicas, and a random set for five to seven.
+///
+/// `PBFT_CRASH_RUNS` sets the number of runs for each protocol.
 @Suite struct `Crash points` {
   private static let runCount = ProcessInfo.processInfo.environment["PBFT_CRASH_RUNS"].flatMap {
     Int($0)

@@ -2,6 +2,9 @@ internal import PBFT
 internal import Simulation
 
 /// A copy of the simulation that runs towards a target, a few events at a time.
+///
+/// A wait is followed for 60 s after the last event already scheduled, or for 8 times the longest
+/// timeout or delay if that is more. View changes can extend this.
 struct TrialRun: Sendable {
   enum Target: Hashable, Sendable {
     case goal(WaitGoal)

@@ -5,6 +5,10 @@ internal import Simulation
 ///
 /// Time is counted in ticks. A tick is half the maximum network latency, so the same plan works at
 /// any latency.
+///
+/// A fork takes dozens of steps, too many for a breadth-first search, and random faults on single
+/// messages rarely combine. A fault therefore applies to all messages of one kind in one view,
+/// which reduces a fork to five or six choices.
 struct AttackPlan: Hashable, Sendable {
   var stages: [Stage] = []
   /// How much longer to wait once the network is idle, to leave time for slower messages when the

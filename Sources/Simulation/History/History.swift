@@ -242,6 +242,9 @@ public struct History: Sendable {
 }
 
 /// Detects when one of several conditions becomes true.
+///
+/// A condition becomes true at a step where it holds and did not hold one step earlier, so
+/// breakpoints stop at the same steps in both directions.
 struct ConditionMonitor: Sendable {
   private let conditions: [Condition]
   private var truthValues: [Bool]

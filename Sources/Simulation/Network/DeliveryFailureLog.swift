@@ -77,6 +77,7 @@ struct DeliveryFailureLog: Equatable, Sendable {
     let failure: DeliveryFailure
   }
 
+  /// Beyond this many failures, a diagnosis assumes that a faulty link lost the message.
   private static let maxSearchedRows: Int = 10_000
 
   private var rows: ChunkedList<Row> = ChunkedList()

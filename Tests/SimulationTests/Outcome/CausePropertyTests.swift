@@ -6,6 +6,7 @@ import SeedSupport
 import Simulation
 import Testing
 
+/// `PBFT_OUTCOMES` sets the number of runs, and `PBFT_OUTCOME_FOLDER` a folder to write them to.
 @Suite struct `Causes of random runs` {
   private static let quickCount = 132
   private static let environment = ProcessInfo.processInfo.environment

@@ -6,6 +6,7 @@ import SeedSupport
 import Simulation
 import Testing
 
+/// `PBFT_ROUNDS` sets the number of runs.
 @Suite struct `Rounds of random runs` {
   private static let runCount =
     ProcessInfo.processInfo.environment["PBFT_ROUNDS"].flatMap { Int($0) } ?? 66

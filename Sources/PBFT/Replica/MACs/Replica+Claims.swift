@@ -30,6 +30,9 @@ extension Replica {
   /// *Q* can hold any number of digests per sequence number, until a stable checkpoint covers that
   /// sequence number (TOCS 2002, §4.5). If the rule `pre-prepared-set` is off, the new digest
   /// replaces the previous one.
+  ///
+  /// Keeping only the last few digests could leave a batch that prepared in an early view without
+  /// its f + 1 witnesses. Neither it nor the null request could then be chosen.
   mutating func recordPrePrepared(_ entry: Claims.Entry) {
     let n: SequenceNumber = entry.sequence
     let keepsOtherDigests: Bool = isOn(.prePreparedSet)

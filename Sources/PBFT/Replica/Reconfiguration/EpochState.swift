@@ -1,8 +1,9 @@
 /// The part of a replica's state that belongs to one epoch (the period between two
 /// reconfigurations).
 ///
-/// A new epoch replaces the whole value. The design note "Reconfiguration at a checkpoint" lists
-/// the fields of ``Replica`` that outlive an epoch.
+/// A new epoch replaces the whole value. The other fields of ``Replica`` outlive an epoch, such as
+/// the service state, a state transfer and the waiting requests. `beginEpoch` updates those that
+/// depend on the members.
 struct EpochState: Hashable, Sendable {
   var view: View
   var isActive: Bool = true
