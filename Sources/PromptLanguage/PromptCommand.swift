@@ -2,7 +2,7 @@ package import Language
 internal import Simulation
 
 /// A parsed command of any kind that the interactive prompt accepts.
-package enum PromptCommand: Hashable, Sendable {
+package indirect enum PromptCommand: Hashable, Sendable {
   case statement(Scenario.Statement)
   case query(Query)
   case file(FileCommand)

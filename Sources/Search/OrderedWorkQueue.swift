@@ -26,8 +26,10 @@ extension SearchAccumulator {
   ) {
     let queue: OrderedWorkQueue<Self> = OrderedWorkQueue(units, self, isOver)
     DispatchQueue.concurrentPerform(iterations: jobs) { _ in
-      while let (position, unit) = queue.beginNextUnit() {
-        queue.finishUnit(position, work(unit) { queue.isCancelled(position) })
+      withLargeStack {
+        while let (position, unit) = queue.beginNextUnit() {
+          queue.finishUnit(position, work(unit) { queue.isCancelled(position) })
+        }
       }
     }
     self = queue.result

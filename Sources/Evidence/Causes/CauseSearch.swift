@@ -3,13 +3,13 @@ package import Simulation
 
 /// Finds the causes of an outcome, a few steps at a time: first from its trace, and then by replays.
 package struct CauseSearch: Sendable {
-  private let outcome: Outcome
-  private let history: History
-  private let start: World
+  @CopyOnWrite private var outcome: Outcome
+  @CopyOnWrite private var history: History
+  @CopyOnWrite private var start: World
   private let maxSteps: Int
   private var reading: TraceReading
   private var recording: RecordedRun
-  private var replays: FaultReplays?
+  @CopyOnWrite private var replays: FaultReplays?
 
   /// The history's current branch must reach the outcome; `maxSteps` limits the replays.
   package init(for outcome: Outcome, in history: History, maxSteps: Int = 1_000_000) {

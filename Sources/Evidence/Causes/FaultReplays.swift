@@ -31,7 +31,7 @@ struct FaultReplays: Sendable {
   /// The replay up to the first fault, from which all others go on.
   private var prefix: PartialReplay
   private var results: [Plan: RunResult]
-  private var current: (plan: Plan, replay: ResultReplay)?
+  @CopyOnWrite private var current: (plan: Plan, replay: ResultReplay)?
   private var stepCount: Int = 0
 
   init(

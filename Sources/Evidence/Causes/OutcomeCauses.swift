@@ -4,7 +4,7 @@ package import Simulation
 /// Why a run has its outcome, as far as its trace and replays of it show.
 package struct OutcomeCauses: Sendable {
   /// Why faults did not keep a request from its result.
-  package enum Defence: Sendable {
+  package indirect enum Defence: Sendable {
     case check(MessageGroup<RunFault.Reception>)
     case replies(FalseReplies)
     case repeatSkipped(RunFinding)
@@ -20,9 +20,9 @@ package struct OutcomeCauses: Sendable {
   }
 
   package let faults: [RunFault]
-  package let result: RunResult
+  @CopyOnWrite package private(set) var result: RunResult
   /// Nil if the replays have established nothing.
-  package let attribution: FaultAttribution?
+  @CopyOnWrite package private(set) var attribution: FaultAttribution?
   /// The faults that bear on the result, or were given or active since the question began.
   package let relevantFaults: [Int]
   /// The faults that were over before the question, and have led to the view in which it begins.

@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 package import Simulation
 
 /// Identifies housekeeping steps, which change no protocol state: for example, a needless resend or
@@ -6,6 +6,12 @@ package import Simulation
 extension History {
   /// The number of earlier steps that are searched for a previous transmission of a message.
   package static let maxLookbackSteps: Int = 255
+
+  /// How far one key press may skip ahead, in number of events and in simulated time.
+  ///
+  /// Routine events, such as STATUS messages, can go on for ever, so skipping them needs a limit.
+  /// Skipping backwards uses only the limit on events.
+  package static let eventSkippingLimit: (events: Int, time: Duration) = (600, .seconds(10))
 
   /// Whether the current step was housekeeping, such as a STATUS exchange that changed no protocol
   /// state.

@@ -15,7 +15,7 @@ package struct Outcome: Sendable {
 
   package let ending: Ending
   /// The simulation at the end.
-  package let world: World
+  @CopyOnWrite package private(set) var world: World
   package let report: RunReport
   let votes: VoteLog
   /// The step from which the run was left to itself.
@@ -24,7 +24,7 @@ package struct Outcome: Sendable {
   package internal(set) var waits: [Wait] = []
   package internal(set) var remedy: Remedy?
   /// The same commands under default settings, if the question is about a setting.
-  package internal(set) var comparison: SettingComparison?
+  @CopyOnWrite package internal(set) var comparison: SettingComparison?
 
   package var progress: RunProgress { report.progress }
 

@@ -17,11 +17,11 @@ package struct OutcomeTrial: Sendable {
   /// The least time without progress after which a run counts as stalled.
   package static let stallTime: Duration = .seconds(60)
 
-  private let history: History
+  @CopyOnWrite private var history: History
   private let findsRemedies: Bool
   private let question: AskedQuestion?
   private let defaults: Configuration?
-  private let start: World
+  @CopyOnWrite private var start: World
   private let latestStart: Int
   private var stage: Stage = .running
   private var world: World
@@ -40,9 +40,9 @@ package struct OutcomeTrial: Sendable {
   /// The run goes on at least until this time, at which a look-ahead expects a result.
   private var earliestEnd: Instant
   /// The last state that is worth showing if nothing of interest follows it.
-  private var fallback: (world: World, report: RunReport)?
+  @CopyOnWrite private var fallback: (world: World, report: RunReport)?
   /// The state at the violation, or at the question if that came later.
-  private var stateAtViolation: (world: World, report: RunReport)?
+  @CopyOnWrite private var stateAtViolation: (world: World, report: RunReport)?
   private var lastCommandStep: Int = 0
 
   /// Everything since the question's latest follow-up belongs to the outcome, even if the cluster

@@ -67,7 +67,7 @@ public struct Reason: Hashable, Sendable {
   }
 
   /// A fact about the cluster that helps to explain why progress is blocked.
-  public enum Fact: Hashable, Sendable {
+  public indirect enum Fact: Hashable, Sendable {
     // The progress of a request
     /// The client has too few matching replies.
     case replies(ClientID, have: Int, need: Int)

@@ -5,7 +5,7 @@ package import Simulation
 /// sets a task.
 ///
 /// These instructions never affect the cluster.
-package enum LessonLine: Hashable, Sendable {
+package indirect enum LessonLine: Hashable, Sendable {
   /// `show view-change 1`: switches to the named tab.
   case show(TabSelection)
   /// `focus R1`: selects the named replica.

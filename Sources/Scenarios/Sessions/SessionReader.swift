@@ -43,7 +43,7 @@ package struct SessionReader: Sendable {
   private let endLine: Int
   private var parser = ScenarioParser(translating: ScenarioParser.promptWordings)
   /// Replays the session, once it has been parsed.
-  private var loader: SessionLoader?
+  @CopyOnWrite private var loader: SessionLoader?
   /// An error found in the session.
   ///
   /// The reader first replays the lines that can be loaded, and then throws this error.

@@ -51,7 +51,7 @@ extension ActionContext {
 }
 
 /// A change that an input handler requests, and that is performed after the handler returns.
-enum DeferredAction {
+indirect enum DeferredAction {
   case action(Action)
   case command(Command)
   /// Performs all of the commands or none, and closes the window if they succeed.

@@ -174,12 +174,6 @@ extension Model {
 /// Stepping through the simulation by hand, optionally skipping routine events such as STATUS
 /// messages.
 extension Model {
-  /// How far one key press may skip ahead, in number of events and in simulated time.
-  ///
-  /// Routine events, such as STATUS messages, can go on for ever, so skipping them needs a limit.
-  /// Skipping backwards uses only the limit on events.
-  private static let eventSkippingLimit: (events: Int, time: Duration) = (600, .seconds(10))
-
   mutating func stepForward() {
     isRunning = false
     let animation: StepAnimation = StepAnimation(from: self)
@@ -201,7 +195,7 @@ extension Model {
     let animation: StepAnimation = StepAnimation(from: self)
     let previousStep: Int = max(history.step - 1, 0)
     let targetStep: Int = history.lastSignificantStep(
-      in: max(previousStep - Self.eventSkippingLimit.events, 0)...previousStep,
+      in: max(previousStep - History.eventSkippingLimit.events, 0)...previousStep,
       isStop: mustStopSkipping)
     guard performHistoryCommand(.back(previousStep - targetStep + 1)) else { return }
     playback.skippedEventCount = previousStep - targetStep
@@ -214,13 +208,13 @@ extension Model {
   /// Skipping ends early at a breakpoint or at a step that must be shown (see `mustStopSkipping`).
   /// `eventSkippingLimit` bounds the distance.
   mutating func advancePastRoutineEvents() -> [Instant] {
-    let deadline: Instant = world.now + Self.eventSkippingLimit.time
+    let deadline: Instant = world.now + History.eventSkippingLimit.time
     var eventTimes: [Instant] = []
     while advance() {
       eventTimes.append(world.now)
       guard history.isCurrentStepHousekeeping, history.stoppedAt == nil,
         !mustStopSkipping(history.step),
-        eventTimes.count <= Self.eventSkippingLimit.events, world.now < deadline,
+        eventTimes.count <= History.eventSkippingLimit.events, world.now < deadline,
         history.step < history.end || world.nextEvent != nil
       else { break }
     }

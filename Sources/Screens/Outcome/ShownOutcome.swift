@@ -8,11 +8,11 @@ struct ShownOutcome: Sendable {
   /// The steps of one slice of work, which takes a few milliseconds.
   private static let stepsPerSlice: Int = 600
 
-  let outcome: Outcome
+  @CopyOnWrite private(set) var outcome: Outcome
   let questionStep: Int
   private let (step, branchID): (Int, Int)
   private let fates: [RequestFates]
-  private var search: CauseSearch?
+  @CopyOnWrite private var search: CauseSearch?
   private(set) var paragraphs: [String]
   private(set) var turningPoints: [OutcomeFormatter.TurningPoint]
   private(set) var evidence: [(heading: String, lines: [String])] = []

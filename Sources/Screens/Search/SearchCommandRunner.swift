@@ -35,11 +35,13 @@ struct SearchCommandRunner: Sendable {
     var describesAttack: Bool = false
     var offer: SearchResultWindow.Offer?
     var overlap: QuorumOverlap?
-    var outcome: Outcome?
+    @CopyOnWrite var outcome: Outcome?
     /// For `retract`, the step at which the new history branch forks: just before the retracted
     /// command.
     var forkStep: Int?
   }
+
+  typealias Ending = (report: Report, history: History?)
 
   let command: SearchCommand
   /// A notice to show with an outcome.
@@ -49,7 +51,7 @@ struct SearchCommandRunner: Sendable {
   /// Whether the outcome's answer is played from its start.
   var playsAnswer: Bool = false
   /// The last step before the commands that the outcome ignores, and a history without them.
-  var fork: (step: Int, history: History)?
+  @CopyOnWrite var fork: (step: Int, history: History)?
   private var stage: Stage
   /// The clock's latest reading, used to accumulate `elapsed`.
   private var lastClockReading: Duration?
@@ -98,99 +100,135 @@ struct SearchCommandRunner: Sendable {
   /// The last call returns the report. If the command added a branch, that call also returns the
   /// updated history.
   mutating func runNextChunk(in history: History, at time: Duration) throws(CommandError)
-    -> (report: Report, history: History?)?
+    -> Ending?
   {
     let deltaMicroseconds: Int = time.microseconds - (lastClockReading ?? time).microseconds
     (lastClockReading, elapsed) = (
       time, Duration(microseconds: elapsed.microseconds + max(deltaMicroseconds, 0))
     )
     switch stage {
-    case .searching(var search):
-      if let seconds = search.limits.maxSeconds, elapsed >= .seconds(seconds) {
-        search.stopTryingPlans()
-      }
-      search.advanceSearch()
-      if let attack = search.attack {
-        stage = .recordingAttack(
-          AttackRecorder(attack, named: "attack", summary: search.summary, in: history))
-      } else {
-        stage = search.isOver ? .analysingMiss(MissAnalysis(of: search)) : .searching(search)
-      }
-    case .analysingMiss(var analysis):
-      analysis.advance()
-      stage = .analysingMiss(analysis)
-      guard analysis.isFinished else { return nil }
-      return (
-        Report(
-          summary: analysis.search.summary, lines: analysis.lines,
-          offer: analysis.nearestMiss.map { .nearestMiss($0) }), nil
-      )
-    case .recordingAttack(var recorder):
-      do throws(CommandError) {
-        if let (report, history) = try recorder.record(maxSteps: Self.recordedStepsPerCall) {
-          return (report, history)
-        }
-      } catch { throw Self.branchError(error, after: recorder.summary) }
-      stage = .recordingAttack(recorder)
-    case .minimisingFaults(var faultSearch):
-      try faultSearch.advance(bySteps: Self.replayStepsPerCall)
-      stage = .minimisingFaults(faultSearch)
-      guard faultSearch.isFinished else { return nil }
-      let report: Report = Report(summary: faultSearch.summary, lines: faultSearch.faultListLines)
-      guard faultSearch.faults.contains(where: { !$0.isNeeded }) else { return (report, nil) }
-      stage = .buildingBranch(
-        BranchBuilder(faultSearch.bestReplayCommands, named: "needed", from: 0, of: history),
-        report)
-    case .replayingWithoutCommand(var replay):
-      let isOver: Bool = replay.continueReplay(for: Self.replayStepsPerCall)
-      stage = .replayingWithoutCommand(replay)
-      guard isOver else { return nil }
-      let skippedCommandsText: String =
-        replay.skippedCommands.isEmpty
-        ? "" : "; no longer applicable: \(replay.skippedCommands.summary)"
-      stage = .buildingBranch(
-        BranchBuilder(
-          replay.commands, named: Branch.takenBackPrefix + replay.omittedCommands[0].branchName,
-          from: replay.forkStep,
-          of: history),
-        Report(
-          summary: "took back `\(replay.omittedCommands.summary)`" + skippedCommandsText,
-          forkStep: replay.forkStep))
-    case .findingOutcome(var trial):
-      let outcome: Outcome? = trial.advance(events: Self.replayStepsPerCall / 4)
-      if let outcome, let failedJump {
-        throw CommandError(failedJump.reason, help: "instead: " + OutcomeFormatter(outcome).result)
-      }
-      // The new branch is kept only if the answer runs into it.
-      let forked: History? = fork.flatMap { outcome?.world.step ?? 0 > $0.step ? $0.history : nil }
-      stage = outcome.map { .recordingOutcome($0, forked ?? history) } ?? .findingOutcome(trial)
-    case .recordingOutcome(let outcome, var copy):
-      let count: Int = min(outcome.world.step - copy.step, 8 * Self.recordedStepsPerCall)
-      guard count > 0 else {
-        if let wait = outcome.remainingTime {
-          // Unlike `run`, this stops before a later command of the same instant.
-          if copy.nextRecordedAction == .wait(wait) {
-            try copy.advance()
-          } else if fork == nil {
-            try copy.perform(.run(wait))
-          }
-        }
-        return (Report(summary: remark ?? "", outcome: outcome), copy)
-      }
-      var operation: ResumableOperation = ResumableOperation(
-        from: copy, forward: count, untilOneOf: [])
-      try operation.finish(in: &copy)
-      stage = .recordingOutcome(outcome, copy)
-    case .buildingBranch(var builder, let report):
-      do throws(CommandError) {
-        if try builder.build(maxSteps: Self.recordedStepsPerCall) {
-          return (report, builder.history)
-        }
-      } catch {
-        throw Self.branchError(error, after: report.summary)
-      }
-      stage = .buildingBranch(builder, report)
+    case .searching(var search): advance(&search, in: history)
+    case .analysingMiss(var analysis): return advance(&analysis)
+    case .recordingAttack(var recorder): return try advance(&recorder)
+    case .minimisingFaults(var faultSearch): return try advance(&faultSearch, in: history)
+    case .replayingWithoutCommand(var replay): advance(&replay, in: history)
+    case .findingOutcome(var trial): try advance(&trial, in: history)
+    case .recordingOutcome(let outcome, var copy): return try advance(&copy, to: outcome)
+    case .buildingBranch(var builder, let report): return try advance(&builder, for: report)
     }
+    return nil
+  }
+
+  private mutating func advance(_ search: inout AttackSearch, in history: History) {
+    if let seconds = search.limits.maxSeconds, elapsed >= .seconds(seconds) {
+      search.stopTryingPlans()
+    }
+    search.advanceSearch()
+    if let attack = search.attack {
+      stage = .recordingAttack(
+        AttackRecorder(attack, named: "attack", summary: search.summary, in: history))
+    } else {
+      stage = search.isOver ? .analysingMiss(MissAnalysis(of: search)) : .searching(search)
+    }
+  }
+
+  private mutating func advance(_ analysis: inout MissAnalysis) -> Ending? {
+    analysis.advance()
+    stage = .analysingMiss(analysis)
+    guard analysis.isFinished else { return nil }
+    return (
+      Report(
+        summary: analysis.search.summary, lines: analysis.lines,
+        offer: analysis.nearestMiss.map { .nearestMiss($0) }), nil
+    )
+  }
+
+  private mutating func advance(_ recorder: inout AttackRecorder) throws(CommandError) -> Ending? {
+    do throws(CommandError) {
+      if let (report, history) = try recorder.record(maxSteps: Self.recordedStepsPerCall) {
+        return (report, history)
+      }
+    } catch { throw Self.branchError(error, after: recorder.summary) }
+    stage = .recordingAttack(recorder)
+    return nil
+  }
+
+  private mutating func advance(_ faultSearch: inout NeededFaultsSearch, in history: History)
+    throws(CommandError) -> Ending?
+  {
+    try faultSearch.advance(bySteps: Self.replayStepsPerCall)
+    stage = .minimisingFaults(faultSearch)
+    guard faultSearch.isFinished else { return nil }
+    let report: Report = Report(summary: faultSearch.summary, lines: faultSearch.faultListLines)
+    guard faultSearch.faults.contains(where: { !$0.isNeeded }) else { return (report, nil) }
+    stage = .buildingBranch(
+      BranchBuilder(faultSearch.bestReplayCommands, named: "needed", from: 0, of: history),
+      report)
+    return nil
+  }
+
+  private mutating func advance(_ replay: inout ReplayWithoutFault, in history: History) {
+    let isOver: Bool = replay.continueReplay(for: Self.replayStepsPerCall)
+    stage = .replayingWithoutCommand(replay)
+    guard isOver else { return }
+    let skippedCommandsText: String =
+      replay.skippedCommands.isEmpty
+      ? "" : "; no longer applicable: \(replay.skippedCommands.summary)"
+    stage = .buildingBranch(
+      BranchBuilder(
+        replay.commands, named: Branch.takenBackPrefix + replay.omittedCommands[0].branchName,
+        from: replay.forkStep,
+        of: history),
+      Report(
+        summary: "took back `\(replay.omittedCommands.summary)`" + skippedCommandsText,
+        forkStep: replay.forkStep))
+  }
+
+  private mutating func advance(_ trial: inout OutcomeTrial, in history: History)
+    throws(CommandError)
+  {
+    let outcome: Outcome? = trial.advance(events: Self.replayStepsPerCall / 4)
+    if let outcome, let failedJump {
+      throw CommandError(failedJump.reason, help: "instead: " + OutcomeFormatter(outcome).result)
+    }
+    // The new branch is kept only if the answer runs into it.
+    let forked: History? = fork.flatMap { outcome?.world.step ?? 0 > $0.step ? $0.history : nil }
+    stage = outcome.map { .recordingOutcome($0, forked ?? history) } ?? .findingOutcome(trial)
+  }
+
+  private mutating func advance(_ copy: inout History, to outcome: Outcome) throws(CommandError)
+    -> Ending?
+  {
+    let count: Int = min(outcome.world.step - copy.step, 8 * Self.recordedStepsPerCall)
+    guard count > 0 else {
+      if let wait = outcome.remainingTime {
+        // Unlike `run`, this stops before a later command of the same instant.
+        if copy.nextRecordedAction == .wait(wait) {
+          try copy.advance()
+        } else if fork == nil {
+          try copy.perform(.run(wait))
+        }
+      }
+      return (Report(summary: remark ?? "", outcome: outcome), copy)
+    }
+    var operation: ResumableOperation = ResumableOperation(
+      from: copy, forward: count, untilOneOf: [])
+    try operation.finish(in: &copy)
+    stage = .recordingOutcome(outcome, copy)
+    return nil
+  }
+
+  private mutating func advance(_ builder: inout BranchBuilder, for report: Report)
+    throws(CommandError) -> Ending?
+  {
+    do throws(CommandError) {
+      if try builder.build(maxSteps: Self.recordedStepsPerCall) {
+        return (report, builder.history)
+      }
+    } catch {
+      throw Self.branchError(error, after: report.summary)
+    }
+    stage = .buildingBranch(builder, report)
     return nil
   }
 

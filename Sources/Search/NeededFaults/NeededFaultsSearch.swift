@@ -26,7 +26,7 @@ package struct NeededFaultsSearch: Sendable {
   private var recordedRun: RecordedRun
   /// The current replay with a subset of the faults; nil while the original run is still being
   /// recorded.
-  private var replay: PartialReplay?
+  @CopyOnWrite private var replay: PartialReplay?
   /// The delta-debugging search that shrinks the list of faults; nil until a replay with all faults
   /// has met the condition.
   ///

@@ -13,7 +13,7 @@ package struct ReplayWithoutFault: Sendable {
   private var recordedRun: RecordedRun
   /// The replay in progress; nil until `recordedRun` has collected the original commands and their
   /// times.
-  private var replay: PartialReplay?
+  @CopyOnWrite private var replay: PartialReplay?
 
   /// Prepares a replay that leaves out the command given at `step`.
   ///

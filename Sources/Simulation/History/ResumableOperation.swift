@@ -42,7 +42,7 @@ public struct ResumableOperation: Sendable {
 
   private var stage: Stage
   private var backwardSearch = BackwardSearch([], before: 0)
-  private var forwardSearch: ForwardSearch?
+  @CopyOnWrite private var forwardSearch: ForwardSearch?
   /// The past values of a watched expression, collected while searching for its previous change.
   private var watchedValueHistory = WatchHistory()
 

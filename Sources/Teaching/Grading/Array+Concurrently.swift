@@ -1,4 +1,5 @@
 internal import Dispatch
+internal import Search
 
 extension [Int] {
   /// Calls `body` in parallel for each index below `count`, and returns the results in index order.
@@ -6,7 +7,9 @@ extension [Int] {
     _ count: Int, _ body: @Sendable (Int) -> Value
   ) -> [Value] {
     let results = ConcurrentResults<Value>(count)
-    DispatchQueue.concurrentPerform(iterations: count) { results.set($0, body($0)) }
+    DispatchQueue.concurrentPerform(iterations: count) { index in
+      withLargeStack { results.set(index, body(index)) }
+    }
     return results.values
   }
 }

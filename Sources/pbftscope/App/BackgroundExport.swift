@@ -1,6 +1,7 @@
 internal import Dispatch
 internal import Language
 internal import RunExport
+internal import Search
 
 /// An export that is computed on another thread, so that the event loop can go on reading input.
 final class BackgroundExport: @unchecked Sendable {
@@ -20,8 +21,12 @@ final class BackgroundExport: @unchecked Sendable {
           return !self.isCancelled
         }
       }
-      let result: Result<RunExporter.Output, any Error> = Result { try exporter.export(as: format) }
-      self.queue.sync { self.result = result }
+      withLargeStack {
+        let result: Result<RunExporter.Output, any Error> = Result {
+          try exporter.export(as: format)
+        }
+        self.queue.sync { self.result = result }
+      }
     }
   }
 

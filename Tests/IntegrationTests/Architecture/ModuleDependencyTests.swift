@@ -14,7 +14,7 @@ import Testing
     "Evidence": ["PBFT", "CrashTolerant", "Simulation"],
     "Language": ["PBFT", "Simulation"],
     "PromptLanguage": ["PBFT", "Simulation", "Language"],
-    "Search": ["PBFT", "Simulation", "Dispatch"],
+    "Search": ["PBFT", "Simulation", "Dispatch", "Glibc", "Musl", "Darwin"],
     "Explanations": ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
     "AttackExplanations": ["PBFT", "Simulation", "Evidence", "Language", "Explanations", "Search"],
     "Scenarios": [

@@ -138,6 +138,12 @@ extension Exercise {
     #expect(grade.points == 5 && grade.submissionError == nil, "\(grade)")
   }
 
+  @Test func `a worker thread has megabytes of stack`() {
+    func sum(to depth: Int) -> Int { depth == 0 ? 0 : depth + sum(to: depth - 1) }
+    #expect(
+      [Int].concurrently(4) { _ in sum(to: 40_000) } == Array(repeating: 800_020_000, count: 4))
+  }
+
   @Test func `a deeply nested submission cannot overflow a grading thread's stack`() throws {
     let exercise = try Exercise(Exercise.partitionExerciseText)
     let submissions = [

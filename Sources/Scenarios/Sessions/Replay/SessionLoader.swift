@@ -28,7 +28,7 @@ struct SessionLoader: Sendable {
   /// Whether only part of the file was read, in which case the checksum at its end may be missing.
   private let isPartialFile: Bool
   private let nodeType: (any Node.Type)?
-  private(set) var replay: SessionReplay
+  @CopyOnWrite private(set) var replay: SessionReplay
   /// The failed replay attempt that came closest to reproducing the saved run.
   @CopyOnWrite private var bestFailedReplay: FailedReplay?
 

@@ -6,7 +6,7 @@ internal import Simulation
 /// minimises that again. While the result fails with any seed, it looks for more plans and repeats
 /// this, up to a limit.
 struct AttackRefiner: Sendable {
-  private enum Work: Sendable {
+  private indirect enum Work: Sendable {
     case firstMinimisation(PlanMinimiser), repair(TimingRepair), lastMinimisation(PlanMinimiser)
     case furtherSearch(AttackPlanBatch)
   }
