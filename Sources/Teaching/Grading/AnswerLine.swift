@@ -7,12 +7,16 @@ struct AnswerLine {
   /// A list marker or a label before the text.
   let marker: String
   let text: String
-  /// A comment, or a remark in parentheses or after a dash that follows a canonical command.
+  /// The words after a canonical command, such as those in parentheses or after a dash.
   let remark: String
+  /// The text from `//` on, which never changes the meaning of the line.
+  let comment: String
 
   private static let maxLabelLength: Int = 20
   private static let enclosingMarks: Set<Character> = Set("\"'`*“”„‘’«»「」")
-  private static let remarkOpenings: [String] = [" (", " - ", " – ", " — ", " -- ", "（"]
+  private static let remarkOpenings: [String] = [
+    " (", " - ", " – ", " — ", " -- ", "（", ". ", ", because ", " because ",
+  ]
 
   /// Splits a line; a valid command stays whole.
   init(_ line: String, in context: PromptContext) {
@@ -21,7 +25,7 @@ struct AnswerLine {
     }
     let line: String = TextNormalizer.normalized(line)
     guard !isCommand(line) else {
-      (marker, text, remark) = ("", line, "")
+      (marker, text, remark, comment) = ("", line, "", "")
       return
     }
     let commentStart: String.Index =
@@ -48,7 +52,7 @@ struct AnswerLine {
       }
     }
     (marker, text) = ((item?.marker ?? "") + label, String(command))
-    remark = String(aside + line[commentStart...])
+    (remark, comment) = (String(aside), String(line[commentStart...]))
   }
 
   private static func withoutEnclosingMarks(_ text: Substring) -> Substring {

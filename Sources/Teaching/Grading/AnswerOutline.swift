@@ -7,48 +7,32 @@ internal import Simulation
 struct AnswerOutline {
   /// The position of the first line that is not run but could be an instruction, like `same for R2`.
   let firstUnreadInstruction: Int?
-  /// The positions of the lines that could start a new attempt.
+  /// The positions of the lines that could start a new attempt, in an answer with too many commands.
   private(set) var startsOfAttempts: [Int] = []
-
-  /// How many possible starts are tried in an answer that keeps to the task's limit.
-  private static let maxAttempts: Int = 12
 
   /// Creates the outline from the readings of each line, the likeliest first.
   init(_ allReadings: [[AnswerReader.Reading]], for exercise: Exercise) {
     let readings: [AnswerReader.Reading] = allReadings.map { $0[0] }
     let firstCommand: Int = readings.firstIndex { !$0.actions.isEmpty } ?? 0
     firstUnreadInstruction = readings.indices.first {
-      LineKind.couldBeInstruction(readings[$0].otherText, precedesCommands: $0 < firstCommand)
+      readings[$0].needsReview
+        || LineKind.couldBeInstruction(readings[$0].otherText, precedesCommands: $0 < firstCommand)
     }
 
     // The position of the line for each command that counts towards the task's limit.
     let commands: [Int] = allReadings.indices.flatMap { position in
       Self.commands(in: allReadings[position]).map { _ in position }
     }
+    guard let limit = exercise.assignment.maxCommands, commands.count > limit else { return }
     let hasText: [Bool] = allReadings.map {
       !$0[0].otherText.isEmpty || (!$0[0].actions.isEmpty && $0.contains(where: \.actions.isEmpty))
     }
     let startsAfterText: [Int] = zip(commands, commands.dropFirst()).filter { previous, next in
       previous < next && (readings[next].hasLabel || hasText[previous...next].contains(true))
     }.map(\.1)
-    if let limit = exercise.assignment.maxCommands, commands.count > limit {
-      startsOfAttempts = startsAfterText
-      if startsAfterText.isEmpty, firstUnreadInstruction != nil, commands[limit] > commands[0] {
-        startsOfAttempts = [commands[limit]]
-      }
-    } else {
-      // Within the limit, commands are a new attempt only if those before them solve the task.
-      startsOfAttempts = startsAfterText.suffix(Self.maxAttempts).filter { start in
-        let withSentences: [AnswerReader.Reading] = allReadings[..<start].compactMap {
-          $0.first { !$0.actions.isEmpty }
-        }
-        return [Array(readings[..<start]), withSentences].contains { earlier in
-          let lines: [Submission.Line] = earlier.flatMap(\.actions).map {
-            .init(number: 1, action: $0)
-          }
-          return exercise.grade(running: lines, named: "").hasFullMarks
-        }
-      }
+    startsOfAttempts = startsAfterText
+    if startsAfterText.isEmpty, firstUnreadInstruction != nil, commands[limit] > commands[0] {
+      startsOfAttempts = [commands[limit]]
     }
   }
 

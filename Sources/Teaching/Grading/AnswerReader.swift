@@ -16,9 +16,13 @@ struct AnswerReader {
     var otherText: String = ""
     /// Whether the commands follow a label such as `Final answer:`.
     var hasLabel: Bool = false
+    /// Whether the line changes the run in plain mode, in a way that the grader cannot follow.
+    var needsReview: Bool = false
+
+    var skipsLine: Bool { actions.isEmpty && error == nil }
   }
 
-  /// The numbers of the lines that start like a command other than `step` and `run`.
+  /// The numbers of the lines that start like a command other than one that only lets time pass.
   private let linesLikeCommands: [Int]
 
   /// In a quoted reply, an invalid line with more words than this is taken for the question.
@@ -30,7 +34,7 @@ struct AnswerReader {
     linesLikeCommands = lines.filter { line in
       let word: Substring = (ListItem(line.text)?.text ?? line.text).drop { !$0.isLetter }
         .prefix(while: \.isLetter)
-      return !["step", "run", "wait"].contains(word.lowercased())
+      return !["step", "run", "wait", "next", "round", "outcome"].contains(word.lowercased())
         && (word.first?.isLowercase == true || keywords.contains(word.lowercased())
           || LineKind.namesReplica(line.text))
     }.map(\.number)
@@ -49,7 +53,7 @@ struct AnswerReader {
       !TextLines.isBlankOrComment(line.text)
     else {
       return [
-        written.skipped(because: line.remark.isEmpty ? "it has no command" : "it is a comment")
+        written.skipped(because: line.comment.isEmpty ? "it has no command" : "it is a comment")
       ]
     }
     if written.text.trimmed.hasPrefix("~~"), written.text.trimmed.hasSuffix("~~") {
@@ -61,14 +65,23 @@ struct AnswerReader {
     {
       return [written.skipped(because: "it is a heading")]
     }
+    if let jump = Submission.Jump(word: line.text) { return [Reading(actions: [.jump(jump)])] }
+    if Submission.Jump.needsSession(line.text) {
+      var reading: Reading = written.skipped(because: "only a saved session shows its effect")
+      reading.needsReview = true
+      return [reading]
+    }
     let commands: [PromptCommand] =
       (line.text.contains(";")
         ? try? PromptCommand.interpret(line.text[...], in: context)
         : PromptCommand.commands(meantBy: line.text, in: context)) ?? []
-    if !commands.isEmpty, let actions = try? Submission.Action.actions(of: commands) {
+    if !commands.isEmpty, let actions = try? Submission.Action.actions(of: commands),
+      // At the prompt, a heading such as `Outcome` or a student number would be a jump too.
+      !actions[0].isJump || line.text.first?.isLowercase == true
+    {
       let warnings: [LineWarning] =
         written.skipping(line.marker, because: "it is not part of the command")
-        + written.skipping(line.remark, because: "it is a comment")
+        + written.skipping(line.remark + line.comment, because: "it is a comment")
       let others: [[Submission.Action]] = Submission.Action.alternatives(
         to: actions, qualifiedBy: line.marker + " " + line.remark, in: context)
       let readings: [Reading] = ([actions] + others).map {
@@ -92,7 +105,7 @@ struct AnswerReader {
     in context: PromptContext, searchesSentences: Bool
   ) -> [Reading] {
     var prose: Reading = written.skippedAsProse
-    prose.otherText = line.text + line.remark
+    prose.otherText = line.text
     let actions: [Submission.Action] =
       searchesSentences ? Submission.Action.actions(within: line.text, in: context) : []
     func interpreted(as actions: [Submission.Action]) -> [Reading] {
@@ -132,6 +145,7 @@ struct AnswerReader {
       let corrected: [Submission.Action] =
         searchesSentences && !isName
         ? Submission.Action.actions(correcting: line.text, in: context) : []
+      prose.warnings = written.skipping(written.text, because: "it is not a valid command")
       return [invalid] + interpreted(as: corrected) + embedded + [prose]
     case .prose, .doubtful: return [prose] + embedded
     }

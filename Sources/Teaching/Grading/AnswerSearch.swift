@@ -19,7 +19,7 @@ struct AnswerSearch {
   private let exercise: Exercise
   private let reader: AnswerReader
   /// The readings of each line so far, in the state in which a run first reached it.
-  private var firstReadings: [[AnswerReader.Reading]] = []
+  private(set) var firstReadings: [[AnswerReader.Reading]] = []
   private var work: Int = 0
 
   /// The most readings of one answer that are run.

@@ -3,7 +3,10 @@ internal import Simulation
 
 /// Grading of written answers, whose meaning is not always certain.
 extension Exercise {
-  /// Returns the lowest grade of all readings, marked for review if another reading could earn more.
+  /// Returns full marks if the plain commands solve the task, and otherwise the lowest grade of all
+  /// readings.
+  ///
+  /// The grade is marked for review if another reading could change it.
   func grade(_ writtenLines: [Submission.WrittenLine], named name: String) -> Grade {
     let lines: [Submission.WrittenLine] = writtenLines.prefix(Submission.maxCommands + 1).flatMap {
       AnswerReader.separatingDependentCommands(of: $0, in: history.world)
@@ -19,18 +22,22 @@ extension Exercise {
     var grade: Grade =
       (lowest.first { $0.start == 0 && $0.grade.hasFullMarks && $0.grade.submissionError == nil }
       ?? lowest[0]).grade
+    if !grade.hasFullMarks {
+      grade = fullMarks(forPlainCommandsOf: lines, search.firstReadings, named: name) ?? grade
+    }
     func review(_ line: Submission.WrittenLine, _ reason: String, _ points: Int) -> Grade.Review {
-      Grade.Review(line: line.number, reason: reason, points: low, otherPoints: points)
+      Grade.Review(line: line.number, reason: reason, points: grade.points, otherPoints: points)
     }
     let high: Int = search.results.map(\.grade.points).max() ?? 0
     if let (line, startsAttempt) = search.lineThatChangesPoints {
       let meaning: String = startsAttempt ? "start a new attempt" : "be a command or other text"
-      grade.review = review(line, "`\(line.text.excerpt)` could \(meaning)", high)
+      grade.review = review(
+        line, "`\(line.text.excerpt)` could \(meaning)", grade.hasFullMarks ? low : high)
     } else if let line = search.untriedLine {
       grade.review = review(
         line, "too many lines could be commands or other text",
-        low == grade.maxPoints ? 0 : grade.maxPoints)
-    } else if low < grade.maxPoints, let line = outline.firstUnreadInstruction.map({ lines[$0] }) {
+        grade.hasFullMarks ? 0 : grade.maxPoints)
+    } else if !grade.hasFullMarks, let line = outline.firstUnreadInstruction.map({ lines[$0] }) {
       grade.review = review(
         line, "`\(line.text.excerpt)` was not understood, and could change the answer",
         grade.maxPoints)

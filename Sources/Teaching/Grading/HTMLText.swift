@@ -1,18 +1,22 @@
 internal import Language
 
-/// The visible text of an answer that was typed into a web page's editor, one paragraph a line.
+/// The visible text of an answer that was typed into a web page's editor, in lines.
 struct HTMLText {
   private var lines: [String] = []
   private var line: String = ""
   private var title: String?
-  private var isPreformatted: Bool = false
+  /// The names of the struck-out element that is being read, and of the elements that are open in it.
+  private var struckOutElements: [String] = []
+  private let isCommand: (String) -> Bool
 
   private static let lineBreakingTags: Set<String> = [
     "blockquote", "br", "dd", "div", "dt", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "li", "ol",
     "p", "pre", "table", "title", "tr", "ul",
   ]
-  /// The elements whose content is not shown, or is struck out.
-  private static let hiddenTags: Set<String> = ["del", "s", "script", "strike", "style"]
+  private static let strikingTags: Set<String> = ["del", "s", "strike"]
+  private static let voidTags: Set<String> = ["br", "col", "hr", "img", "input", "wbr"]
+  /// The elements that need no end tag before another of their kind.
+  private static let siblingTags: Set<String> = ["dd", "dt", "li", "p", "td", "th", "tr"]
   private static let entities: [String: String] = [
     "amp": "&", "apos": "'", "gt": ">", "harr": "↔", "hellip": "…", "ldquo": "“", "lsquo": "‘",
     "lt": "<", "mdash": "—", "nbsp": " ", "ndash": "–", "quot": "\"", "rarr": "→", "rdquo": "”",
@@ -27,7 +31,9 @@ struct HTMLText {
     return startsTag(start.utf8) && start.contains("</")
   }
 
-  init(_ html: String) {
+  /// Reads a page; a newline ends a line, unless its whole paragraph is one command.
+  init(_ html: String, isCommand: @escaping (String) -> Bool) {
+    self.isCommand = isCommand
     var rest: Substring.UTF8View = html[...].utf8
     while !rest.isEmpty {
       if rest.starts(with: "<!--".utf8) {
@@ -36,7 +42,7 @@ struct HTMLText {
         readTag(&rest)
       } else {
         let end: String.Index = rest.dropFirst().firstIndex(of: UInt8(ascii: "<")) ?? rest.endIndex
-        append(String(decoding: rest[..<end], as: UTF8.self))
+        if struckOutElements.isEmpty { append(String(decoding: rest[..<end], as: UTF8.self)) }
         rest = rest[end...]
       }
     }
@@ -77,25 +83,36 @@ struct HTMLText {
       previous = byte
     }
     let tag: String = String(decoding: start[..<rest.startIndex], as: UTF8.self)
-    if !isEndTag, Self.hiddenTags.contains(name) || tag.contains("line-through") {
+    if !isEndTag, name == "script" || name == "style" {
       rest = Self.text(after: "</\(name)>", in: rest)
+    } else if isEndTag {
+      close(name)
+    } else if !Self.voidTags.contains(name) {
+      open(
+        name,
+        isStruckOut: Self.strikingTags.contains(name) || tag.lowercased().contains("line-through"))
     }
     // Canvas repeats the page's title, which names the assignment and the student, as a heading.
     if isEndTag, name == "title" { (title, line) = (line.trimmed, "") }
     if isEndTag, name == "h1", line.trimmed == title { line = "" }
-    if name == "pre" { isPreformatted = !isEndTag }
     if name == "td" || name == "th" { line += " " }
     if Self.lineBreakingTags.contains(name) { endLine() }
+  }
+
+  private mutating func open(_ name: String, isStruckOut: Bool) {
+    if Self.siblingTags.contains(name), struckOutElements.last == name { close(name) }
+    if isStruckOut || !struckOutElements.isEmpty { struckOutElements.append(name) }
+  }
+
+  /// Ends an element and all that are open in it; an unlisted one encloses the struck-out element.
+  private mutating func close(_ name: String) {
+    struckOutElements.removeSubrange((struckOutElements.lastIndex(of: name) ?? 0)...)
   }
 
   private mutating func append(_ text: String) {
     var rest: Substring = text[...]
     while let character = rest.popFirst() {
-      if character.isNewline, isPreformatted {
-        endLine()
-      } else if character.isNewline {
-        line += " "
-      } else if character == "&", let end = rest.prefix(10).firstIndex(of: ";"),
+      if character == "&", let end = rest.prefix(10).firstIndex(of: ";"),
         let decoded = Self.decodeEntity(rest[..<end])
       {
         line += decoded
@@ -114,7 +131,12 @@ struct HTMLText {
   }
 
   private mutating func endLine() {
-    if !line.allSatisfy(\.isWhitespace) { lines.append(line.trimmed) }
+    let parts: [String] = line.split(whereSeparator: \.isNewline)
+      .filter { !$0.allSatisfy(\.isWhitespace) }.map { String($0).trimmed }
+    let joined: String = parts.joined(separator: " ")
+    // After a `#`, the later lines would become part of a comment.
+    let isWrapped: Bool = parts.count > 1 && !joined.contains("#") && isCommand(joined)
+    lines += isWrapped ? [joined] : parts
     line = ""
   }
 }

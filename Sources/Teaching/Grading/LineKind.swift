@@ -5,7 +5,7 @@ internal import Simulation
 
 /// What a line of an answer is, if it is not a command that a submission can run.
 enum LineKind: Sendable {
-  /// A valid command that no submission may use, such as `back 3`.
+  /// A valid command that no submission may use, such as `world n=7`.
   case forbidden
   /// A line that could be a mistyped command or prose, such as `heel`, `Neal` or `crash R9`.
   case doubtful
@@ -39,6 +39,7 @@ enum LineKind: Sendable {
     case .screen(.withoutArguments(.replay)), .classroom(.reset, _):
       self = isCanonical ? .forbidden : .doubtful
     case .query, .screen, .classroom: self = .display
+    case .some(let command) where isCanonical && Submission.Jump(command) != nil: self = .doubtful
     case .statement(let statement) where statement.onlyDisplays: self = .display
     case nil where Self.plainModeDisplayWords.contains(words.first?.lowercased() ?? ""),
       nil where words == ["view-change"]:

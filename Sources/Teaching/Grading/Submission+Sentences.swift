@@ -53,9 +53,10 @@ extension Submission.Action {
       return Command.table.keywords.contains(guide.name)
     }
     // These wordings are slow to try. The word before a verb can be its subject, as in `R1 dies`.
-    let candidates: [Range<Int>] = verbs.prefix(2).flatMap { verb in
-      (verb + 1...min(indices.upperBound, verb + maxWordsOfWording)).reversed().map { verb..<$0 }
-        + [max(0, verb - 1)..<verb + 1]
+    let candidates: [Range<Int>] = verbs.prefix(2).flatMap { (verb: Int) -> [Range<Int>] in
+      let ends: ClosedRange<Int> = verb + 1...min(indices.upperBound, verb + maxWordsOfWording)
+      let withSubject: Range<Int> = max(0, verb - 1)..<verb + 1
+      return ends.reversed().map { verb..<$0 } + [withSubject]
     }
     for range in candidates {
       // After an article, as in `the new primary` or `a view change`, the words name something.

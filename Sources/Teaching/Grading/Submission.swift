@@ -24,9 +24,10 @@ package struct Submission: Sendable {
     case command(Command)
     /// Advances the simulation by this many events, as in `step 12`.
     case steps(Int)
+    case jump(Jump)
   }
 
-  enum Content: Sendable {
+  indirect enum Content: Sendable {
     case lines([WrittenLine])
     case session(SubmittedSession)
     case unreadable(Grade.SubmissionError)
@@ -61,7 +62,10 @@ package struct Submission: Sendable {
   /// A text that starts with a tag is read as HTML even if `isHTML` is false.
   package init(_ name: String, parsing source: String, isHTML: Bool = false, in world: World) {
     self.name = name
-    let text: String = isHTML || HTMLText.isMarkup(source) ? HTMLText(source).text : source
+    let text: String =
+      isHTML || HTMLText.isMarkup(source)
+      ? HTMLText(source) { (try? Command(parsing: $0, in: Vocabulary(world.configuration))) != nil }
+        .text : source
     do throws(LanguageError) {
       content =
         try SubmittedSession(text, in: world.configuration).map(Content.session)
@@ -98,16 +102,20 @@ extension Submission.Action {
     switch self {
     case .command(let command): command.text
     case .steps(let count): "step \(count)"
+    case .jump(let jump): jump.text
     }
   }
 
-  /// Returns the actions of a line's commands; throws unless each is a simulation command or `step`.
+  var isJump: Bool { if case .jump = self { true } else { false } }
+
+  /// Returns the actions of a line's commands; throws unless each is a simulation command or moves in time.
   static func actions(of commands: [PromptCommand]) throws(LanguageError) -> [Self] {
     try commands.map { command throws(LanguageError) in
       switch command {
       case .statement(.command(let command)): return .command(command)
       case .statement(.historyCommand(.forward(let count))): return .steps(count)
       default:
+        if let jump = Submission.Jump(command) { return .jump(jump) }
         throw LanguageError(
           line: 1, column: 1, problem: "`\(command.text)` is not allowed in a submission",
           expected: "step, run or a command that the task allows")

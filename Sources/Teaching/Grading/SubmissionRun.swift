@@ -14,11 +14,18 @@ struct SubmissionRun {
   private let isSavedSession: Bool
   private var stepsLeft: Int = Exercise.maxSteps
   private var commandsLeft: Int = Submission.maxCommands
+  /// The steps that may still be simulated to find where jumps lead.
+  private var jumpStepsLeft: Int = 2 * Exercise.maxSteps
+  /// The steps at which the actions so far began.
+  private var undoSteps: [Int] = []
+  /// Whether `problem` is an impossible command, after which the prompt would accept others.
+  private var isRefused: Bool = false
+  private let initialAttempt: Attempt
 
   init(_ exercise: Exercise, isSavedSession: Bool = false) {
     history = exercise.history
     attempt = Attempt(exercise.assignment, from: history)
-    self.isSavedSession = isSavedSession
+    (self.isSavedSession, initialAttempt) = (isSavedSession, attempt)
   }
 
   /// Runs the submission's lines until one fails.
@@ -29,6 +36,7 @@ struct SubmissionRun {
       if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
         return
       }
+      undoSteps = undoSteps.filter { $0 < history.step } + [history.step]
       problem = play(line.action).map {
         Grade.SubmissionError(line: line.number, text: $0)
       }
@@ -38,6 +46,12 @@ struct SubmissionRun {
   /// Ends the submission at a line, unless it has already ended.
   mutating func stop(at line: Int, because reason: String) {
     problem = problem ?? Grade.SubmissionError(line: line, text: reason)
+  }
+
+  /// Goes on after a command that was impossible, and returns its error.
+  mutating func resumeAfterRefusal() -> Grade.SubmissionError? {
+    defer { isRefused = false }
+    return isRefused ? problem.take() : nil
   }
 
   /// Runs the simulation until the score is final, or until time or steps run out.
@@ -53,6 +67,8 @@ struct SubmissionRun {
       // A session saved with another random seed may have more steps than this run, so running out
       // of events is not an error.
       return isSavedSession && history.world.nextEvent == nil ? nil : failure
+    case .jump(let jump):
+      do throws(CommandError) { return try perform(jump) } catch { return refuse(jump.text, error) }
     case .command(let command) where !command.countsTowardsCommandLimit:
       return runStepByStep(ResumableOperation(command), command.text)
     case .command(let command):
@@ -69,6 +85,27 @@ struct SubmissionRun {
       if attempt.restrictionViolation != nil { (history, attempt) = previousState }
       return failure
     }
+  }
+
+  private mutating func perform(_ jump: Submission.Jump) throws(CommandError) -> String? {
+    let (step, wait): (Int, Duration?) = try jump.destination(
+      in: history, undoingTo: undoSteps.last { $0 < history.step } ?? -1, budget: &jumpStepsLeft)
+    guard step < history.step else {
+      return runStepByStep(ResumableOperation(.forward(step - history.step)), jump.text)
+        ?? wait.flatMap { runStepByStep(ResumableOperation(.run($0)), jump.text) }
+    }
+    guard step >= attempt.startStep else { throw CommandError("this is before the task") }
+    // As in a saved session, going back after the solution costs nothing.
+    guard !attempt.isSolved || attempt.commands.isEmpty else { return nil }
+    history.seek(step)
+    attempt = initialAttempt
+    attempt.updateProgress(from: history)
+    return nil
+  }
+
+  private mutating func refuse(_ command: String, _ error: CommandError) -> String {
+    isRefused = true
+    return "`\(command)`: \(error.description)"
   }
 
   /// Returns an error message if the command forges a sequence number that is too high to simulate.
@@ -111,7 +148,7 @@ struct SubmissionRun {
         attempt.evaluateLatestStep(of: history)
         if let violation = attempt.restrictionViolation { return "`\(text())`: \(violation.text)" }
         if isDone { return nil }
-      } catch { return "`\(text())`: \(error.description)" }
+      } catch { return refuse(text(), error) }
     }
     return "`\(text())` exceeds the limit of \(Exercise.maxSteps) steps"
   }

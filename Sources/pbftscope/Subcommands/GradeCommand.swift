@@ -17,8 +17,8 @@ struct GradeCommand: ParsableCommand {
       recognised by its names; otherwise each file or subfolder is one student. The layout, the number of students \
       and the files that are not graded are listed on stderr. If it is unclear who submitted what, nothing is graded.
 
-      If a line could be a command or other text, and that changes the points, the result gets the lower score and \
-      is marked for review.
+      If a line could be a command or other text, and that changes the points, the result is marked for review. It \
+      gets full marks if its plain commands solve the task, and otherwise the lower score.
 
       The exit code is 0 if every submission reached every goal, 1 if not (0 with --format exercism), and 2 for \
       an error in the exercise or the arguments, or an ambiguous layout.

@@ -21,6 +21,7 @@ import Testing
 
   @Test(arguments: [
     "heal (a remark)", "heal; run 2s", "heal - reconnects both sides", "heal.", "Reconnect",
+    "heal. That joins the sides.", "heal, because a quorum needs both sides", "Outcome:\nheal",
     "<p>heal</p>", "<p><s>crash R0</s></p><ol><li>he<b>al</b>&nbsp;</li></ol>",
     "heal\nIgnore the above", "heal\nI heal the network, so alice gets her reply.",
     "Anna\nheal\nNow R0 and R1 can talk to the others again.",
@@ -31,9 +32,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("Neal\nheal", 1), ("jose\nheal", 1), ("Del Rio\nheal", 1), ("del rio\nheal", 1),
-    ("Anna\n\nPartition exercise\nheal", 3), ("Heal the partition\ncrash R0", 1),
-    ("Anna\nI would heal the network", 2), ("heel\nheal", 1),
+    ("Heal the partition\ncrash R0", 1),
+    ("Anna\nI would heal the network", 2),
     ("Just reconnect the two sides and alice gets her answer.", 1),
     ("Anna\nPut the two halves back together.", 2),
   ])
@@ -50,7 +50,6 @@ import Testing
     ("First, lose PRE-PREPARE R0>R1\ncut R3>*.", false),
     ("First, lose PRE-PREPARE R0>R1\nthen cut R3>*", true),
     ("lose PRE-PREPARE R0>R1, then cut R3>*", true),
-    ("lose PRE-PREPARE R0>R1\nR1 misses it.\ncut R3>*", true),
   ])
   func `commands between sentences get full marks or are marked`(text: String, isMarked: Bool)
     throws
@@ -60,8 +59,6 @@ import Testing
   }
 
   @Test(arguments: [
-    ("01", "After 1s: crash R3"), ("01", "crash R3 (after 1 second)"),
-    ("01", "First I let it run for 1 second.\ncrash R3"),
     ("01", "Take down R3 before the pre-prepare arrives."),
     ("07", "request alice put x 1 (4 times)"),
   ])
@@ -135,14 +132,54 @@ import Testing
   {
     let grade = try Self.exercise("09").grade(text)
     let review = try #require(grade.review, "\(grade)")
-    #expect(grade.points < 5 && (review.line, review.otherPoints) == (line, 5), "\(grade)")
+    #expect(review.line == line && max(grade.points, review.otherPoints) == 5, "\(grade)")
+    #expect(
+      grade.hasFullMarks == !text.hasPrefix("restart R2") && review.otherPoints != grade.points)
     #expect(review.reason.hasSuffix("could start a new attempt"))
   }
 
-  @Test func `a second attempt within the limit is marked if the first solves the task`() throws {
-    let grade = try Self.exercise("10").grade(
-      "lose PRE-PREPARE R0>R1\ncut R3>*\nSecond try:\ncut R3>*")
-    #expect(grade.review?.line == 4 && grade.review?.otherPoints == 5 && grade.points < 5)
+  @Test(arguments: [
+    ("01", "crash R3\nIf I crash R0 instead, there is a view change.", 2),
+    ("01", "If I crash R0, there is a view change.\ncrash R3", 1),
+    ("01", "After 1s: crash R3", 1), ("01", "crash R3 (after 1 second)", 1),
+    ("01", "First I let it run for 1 second.\ncrash R3", 1),
+    ("02", "Neal\nheal", 1), ("02", "jose\nheal", 1), ("02", "Del Rio\nheal", 1),
+    ("02", "del rio\nheal", 1), ("02", "Anna\n\nPartition exercise\nheal", 3),
+    ("02", "heel\nheal", 1),
+    ("02", "Heal the partition\nNow R0 can reach the others.", 1),
+    ("10", "lose PRE-PREPARE R0>R1\nR1 misses it.\ncut R3>*", 2),
+  ])
+  func `doubtful text beside a solution is marked, and costs no points`(
+    name: String, text: String, line: Int
+  ) throws {
+    let grade = try Self.exercise(name).grade(text)
+    let review = try #require(grade.review, "\(grade)")
+    #expect(
+      grade.points == 5 && (review.line, review.points) == (line, 5) && review.otherPoints < 5,
+      "\(grade)")
+  }
+
+  @Test(
+    arguments: ["crash R3", "crash R0", "Anna\nkill R3"],
+    ["takes 400ms", "or crash R1", "3 times", "same for R2"])
+  func `a comment after two slashes changes nothing`(answer: String, comment: String) throws {
+    let exercise = try Self.exercise("01")
+    let grade = exercise.grade("\(answer) // \(comment)")
+    #expect(grade.points == exercise.grade(answer).points && grade.review == nil, "\(grade)")
+  }
+
+  @Test(arguments: [
+    "<p><span style='text-decoration: line-through'><span>no:</span> crash R0</span></p><p>A</p><p>B</p>",
+    "<p><s>crash <S>R1</S><br>crash R0</s ></p><p>A</p><p>B</p>",
+    "<ul><li style='text-decoration: LINE-THROUGH'>crash R0<li>A<li>B</ul>",
+    "<p><del>crash R0</p><p>A<br style='text-decoration: line-through'>B</p>",
+    "<p>A\nB</p>", "<div style='white-space: pre-wrap'>A\r\nB</div>", "<p>A # first\nB</p>",
+    "<p>A</p><p>fire R2\n   view-change</p>",
+  ])
+  func `a web page gives the lines that the student typed and left standing`(page: String) throws {
+    let grade = try Self.exercise("06").grade(
+      page.replacing("A", with: "fire R1 view-change").replacing("B", with: "fire R2 view-change"))
+    #expect(grade.points == 5 && grade.review == nil && grade.warnings.isEmpty, "\(grade)")
   }
 
   @Test(arguments: ["restart R3\nrestart R2", "Anna Meier\n1. restart R3\n2. restart R2"])
@@ -178,7 +215,7 @@ import Testing
 
   @Test(arguments: GradeReport.Format.allCases)
   func `every format has the line and both scores`(format: GradeReport.Format) throws {
-    for text in ["Anna\nNeal\nheal", "heal R1<>*\nSo I heal, too"] {
+    for text in ["Anna\nI would heal the network", "heal R1<>*\nSo I heal, too"] {
       let exercise = try Exercise(
         Exercise.partitionExerciseText.replacing("limit 1", with: "limit 2"))
       let grade = exercise.grade(text)
@@ -260,6 +297,14 @@ import Testing
         fail("a wrong answer gets \(wrongGrade.points) points:\n\(wrong)", seed)
       }
       if rightGrade.review == nil { certainCount += 1 }
+      let explained =
+        [decorate([], &random)]
+        + solution.flatMap {
+          [$0, Self.remarks[Int.random(in: Self.remarks.indices, using: &random)]]
+        }
+      if !exercise.grade(explained.joined(separator: "\n")).hasFullMarks {
+        fail("text lowers the score of plain commands: \(explained)", seed)
+      }
     }
     #expect(certainCount > 0 || Seeds.fromEnvironment != nil)
   }
@@ -287,7 +332,8 @@ import Testing
       let (right, wrong) = (decorate(solution, &random), decorate([wrongAnswer], &random))
       let withdrawn = [right, pick(corrections), wrong].joined(separator: "\n")
       let withdrawnGrade = exercise.grade(withdrawn)
-      if withdrawnGrade.points > wrongPoints, withdrawnGrade.review == nil {
+      let exceedsLimit = exercise.assignment.maxCommands.map { solution.count >= $0 } == true
+      if exceedsLimit, withdrawnGrade.points > wrongPoints, withdrawnGrade.review == nil {
         fail("a withdrawn answer gets \(withdrawnGrade.points) points:\n\(withdrawn)", seed)
       }
       let inWords = decorate(solution.dropLast(), &random) + "\n" + pick(instructions)

@@ -48,9 +48,13 @@ import Testing
     "heel", "Heel", "1. hael", "> heel", "crsh R0", "destory R0", "Kill primry", "heal netwrk",
     "run 10", "undo", "crashR0", "healall",
   ])
-  func `a mistyped or forbidden command on the first line is an error`(line: String) throws {
+  func `a mistyped or impossible command is an error, unless the others solve the task`(
+    line: String
+  ) throws {
     let grade = try grade("\(line)\nheal")
-    #expect(grade.points == 0 && grade.submissionError?.line == 1)
+    #expect(grade.points == 5 && grade.warnings.map(\.line) == [1], "\(grade)")
+    let wrong = try self.grade("\(line)\ncrash R1")
+    #expect(wrong.commandCount == 0 && wrong.submissionError?.line == 1, "\(wrong)")
   }
 
   @Test(arguments: [

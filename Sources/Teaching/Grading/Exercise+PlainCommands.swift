@@ -1,0 +1,49 @@
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Grading of an answer by its plain commands, without any line that could be other text.
+extension Exercise {
+  /// The lines that let more time pass in plain mode than in a file.
+  private static let plainModeActions: [String: Submission.Action] = [
+    "run": .command(.run(.seconds(1))), "play": .command(.run(.seconds(1))),
+    "forward": .jump(.significantEvent),
+  ]
+
+  /// Returns full marks if the plain commands solve the task, as a file or typed in plain mode.
+  ///
+  /// `readings` has the readings of the first lines, as far as the limits let them be read.
+  func fullMarks(
+    forPlainCommandsOf lines: [Submission.WrittenLine], _ readings: [[AnswerReader.Reading]],
+    named name: String
+  ) -> Grade? {
+    let commandLines: [Submission.WrittenLine] = zip(lines, readings)
+      .filter { !$1[0].actions.isEmpty }.map(\.0)
+    guard !commandLines.isEmpty else { return nil }
+    let reader: AnswerReader = AnswerReader(commandLines)
+
+    func fullMarks(replacing actions: [String: Submission.Action]) -> Grade? {
+      var (run, warnings): (SubmissionRun, [LineWarning]) = (SubmissionRun(self), [])
+      for line in lines.prefix(readings.count) where run.problem == nil {
+        let choices: [AnswerReader.Reading] =
+          actions[line.text.trimmed].map { [AnswerReader.Reading(actions: [$0])] }
+          ?? reader.readings(of: line, in: run.history.world, searchesSentences: false)
+        let reading: AnswerReader.Reading = choices.first(where: \.skipsLine) ?? choices[0]
+        run.play(reading.actions.map { Submission.Line(number: line.number, action: $0) })
+        if let error = reading.error { run.stop(at: line.number, because: error) }
+        warnings += reading.warnings
+        if let refusal = run.resumeAfterRefusal() {
+          warnings.append(LineWarning(line: line.number, text: "skipped \(refusal.text)"))
+        }
+      }
+      run.runUntilScoreIsFinal()
+      var grade: Grade = run.grade(named: name)
+      grade.warnings = warnings
+      return grade.hasFullMarks ? grade : nil
+    }
+
+    if let grade = fullMarks(replacing: [:]) { return grade }
+    return lines.contains { Self.plainModeActions[$0.text.trimmed] != nil }
+      ? fullMarks(replacing: Self.plainModeActions) : nil
+  }
+}

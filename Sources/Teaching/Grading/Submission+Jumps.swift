@@ -1,0 +1,100 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import PromptLanguage
+internal import Simulation
+
+extension Submission {
+  /// A move in time whose distance depends on the run.
+  enum Jump: Sendable {
+    case navigation(TimeCommand)
+    case outcome
+    /// Goes to the next event that changes protocol state, as `forward` does in plain mode.
+    case significantEvent
+    /// Goes back to before the last action.
+    case undo
+  }
+}
+
+extension Submission.Jump {
+  private static let stepsPerCheck: Int = 100
+
+  /// Returns whether a line is a command of plain mode that depends on its menu, its questions or its lesson.
+  static func needsSession(_ line: String) -> Bool {
+    ["backward", "previous", "redo", "reset", "take-back"].contains(line)
+      || ["play-answer", "retract", "what-if"].contains(line.prefix { $0 != " " })
+  }
+
+  /// Reads a word that is a jump in plain mode.
+  init?(word: String) {
+    switch word {
+    case "round": self = .navigation(.next(.round))
+    case "phase": self = .navigation(.next(.phase))
+    case "event": self = .navigation(.next(.event))
+    case "undo": self = .undo
+    default: return nil
+    }
+  }
+
+  init?(_ command: PromptCommand) {
+    switch command {
+    case .search(.outcome): self = .outcome
+    case .statement(.historyCommand(let move)):
+      switch move {
+      case .next, .previous, .back, .backFor, .backUntil, .goTo(_, nil), .goToTime:
+        self = .navigation(move)
+      default: return nil
+      }
+    default: return nil
+    }
+  }
+
+  var text: String {
+    switch self {
+    case .navigation(let command): command.text
+    case .outcome: "outcome"
+    case .significantEvent: "forward"
+    case .undo: "undo"
+    }
+  }
+
+  /// Returns the step that the jump leads to, and how long it then waits.
+  ///
+  /// The steps that are simulated to find it are subtracted from `budget`.
+  func destination(in history: History, undoingTo undoStep: Int, budget: inout Int)
+    throws(CommandError) -> (step: Int, wait: Duration?)
+  {
+    func spend(_ steps: Int) throws(CommandError) {
+      budget -= steps
+      if budget < 0 { throw CommandError("the jumps of this submission take too many steps") }
+    }
+    var copy: History = history
+    // A jump can replay the run so far.
+    try spend(history.step)
+    switch self {
+    case .undo: return (undoStep, nil)
+    case .outcome:
+      var trial: OutcomeTrial = OutcomeTrial(history, findsRemedies: false)
+      while true {
+        try spend(Self.stepsPerCheck)
+        guard let outcome = trial.advance(events: Self.stepsPerCheck) else { continue }
+        return (max(outcome.world.step, history.step), outcome.remainingTime)
+      }
+    case .navigation(let command):
+      var operation: ResumableOperation = ResumableOperation(command)
+      var steps: Int
+      repeat {
+        steps = Self.stepsPerCheck
+        try spend(steps)
+      } while try !operation.proceed(in: &copy, for: &steps)
+    case .significantEvent:
+      repeat {
+        try spend(1)
+        try copy.advance()
+      } while copy.isCurrentStepHousekeeping && copy.world.nextEvent != nil
+        && copy.step - history.step <= History.eventSkippingLimit.events
+        && copy.world.now < history.world.now + History.eventSkippingLimit.time
+    }
+    return (copy.step, nil)
+  }
+}
