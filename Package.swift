@@ -2,71 +2,40 @@
 
 import PackageDescription
 
-/// The purpose of the build, which decides what is optimised: `run`, `test`, `package` or `none`.
-///
-/// The scripts in `.ci` set it. `swift run` and `swift test` share a build, and most tests are too slow
-/// without optimisation. A checkout that another package depends on gets no unsafe flags.
-let buildKind: String =
-  Context.environment["PBFTSCOPE_BUILD"]
-  ?? (Context.packageDirectory.split(separator: "/").dropLast().last == "checkouts"
-    ? "none" : "test")
-
-/// Whether `.ci/swiftpm.sh` has chosen the faster build, which only the tested toolchain gets.
-let usesIntegratedDriver: Bool = Context.environment["PBFTSCOPE_DRIVER"] == "integrated"
-
-/// Set by `.ci/run` only, so that a new compiler's warnings break no user's or dependent's build.
-let warningsAreErrors: Bool = Context.environment["PBFTSCOPE_WARNINGS"] == "error"
-
 /// Compiler settings for every Swift target.
-let common: [SwiftSetting] =
-  (warningsAreErrors ? [.treatAllWarnings(as: .error)] : []) + [
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("InternalImportsByDefault"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-  ]
+let common: [SwiftSetting] = [
+  .enableUpcomingFeature("ExistentialAny"),
+  .enableUpcomingFeature("InternalImportsByDefault"),
+  .enableUpcomingFeature("MemberImportVisibility"),
+]
 
-/// Compiler flags that apply to only one kind of build.
-///
-/// Swift Build fails if they turn on whole-module optimisation in a debug build.
-func flags(_ flags: [String], in kind: String) -> [SwiftSetting] {
-  buildKind == kind
-    ? [.unsafeFlags(flags, .when(configuration: kind == "package" ? .release : .debug))] : []
+/// Whether SwiftPM has fetched this package for another one, which must get no unsafe flags.
+let isDependency: Bool =
+  Context.packageDirectory.split(separator: "/").dropLast().last == "checkouts"
+
+/// Compiler flags for one target; of several optimisation levels, the last one applies.
+func flags(_ flags: String..., if condition: BuildSettingCondition? = nil) -> [SwiftSetting] {
+  isDependency ? [] : [.unsafeFlags(flags, condition)]
 }
 
-/// Optimises a module of the packaged program.
-///
-/// The faster build passes `-Onone` after these flags, and only a frontend flag overrides that.
-func packaged(with level: String) -> [SwiftSetting] {
-  flags(usesIntegratedDriver ? ["-Xfrontend", level] : [level], in: "package")
-}
+// Optimising takes most of the build time, so each module gets only the level that it needs. The
+// levels also apply to debug builds, because many tests are too slow without them.
 
-/// Settings for the modules that handle every simulated message or every cell of a frame.
-///
-/// `-Osize` compiles faster than `-O`. The tests run long enough to need `-O`.
-let hot: [SwiftSetting] =
-  common + flags(["-Osize"], in: "run") + flags(["-O"], in: "test") + packaged(with: "-O")
+/// For the modules that handle every simulated message or every cell of a frame.
+let hot: [SwiftSetting] = common + flags("-O") + flags("-Osize", if: .when(traits: ["FastBuild"]))
 
-/// Lets other modules inline a small module's code, for which they wait until it is optimised.
-let inlined: [SwiftSetting] =
-  usesIntegratedDriver
-  ? flags(["-no-emit-module-separately-wmo", "-Xfrontend", "-enable-default-cmo"], in: "package")
-  : []
+/// For the modules that compute every frame or write every line of a trace.
+let warm: [SwiftSetting] =
+  common + flags("-Osize") + flags("-Onone", if: .when(traits: ["FastBuild"]))
 
-/// Settings for the modules that compute every frame or write every line of a trace.
-let warm: [SwiftSetting] = common + flags(["-Osize"], in: "test") + packaged(with: "-Osize")
+/// For sentences, parsers, subcommands and tests.
+let cold: [SwiftSetting] = common + flags("-Onone")
 
-/// Settings for sentences, parsers and subcommands, which compile five times as fast unoptimised.
-let cold: [SwiftSetting] = common + flags(["-Onone"], in: "package")
-
-/// Settings for the modules that only the tests use enough to need optimisation.
-let hotInTests: [SwiftSetting] = cold + flags(["-Osize"], in: "test")
+/// For the parsers, which only the tests use enough to need optimisation.
+let warmInTests: [SwiftSetting] = cold + flags("-Osize", if: .when(traits: ["TestBuild"]))
 
 /// Keeps `assert` and the bounds checks of unsafe buffers in the tests of an optimised module.
-let checks: [SwiftSetting] = flags(["-assert-config", "Debug"], in: "test")
-
-/// Settings for the test targets, with which the compiler expands each test macro only once.
-let tests: [SwiftSetting] =
-  common + (usesIntegratedDriver ? flags(["-no-emit-module-separately-wmo"], in: "test") : [])
+let checks: [SwiftSetting] = flags("-assert-config", "Debug", if: .when(traits: ["TestBuild"]))
 
 let argumentParser: Target.Dependency = .product(
   name: "ArgumentParser", package: "swift-argument-parser")
@@ -80,6 +49,10 @@ let package = Package(
     .library(name: "Evidence", targets: ["Evidence", "Benign"]),
     .executable(name: "pbftscope", targets: ["pbftscope"]),
   ],
+  traits: [
+    .trait(name: "FastBuild", description: "Optimises only the engine, as `make run` does."),
+    .trait(name: "TestBuild", description: "Keeps assertions, and optimises the parsers."),
+  ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2")
   ],
@@ -87,7 +60,7 @@ let package = Package(
     .systemLibrary(
       name: "CSodium", pkgConfig: "libsodium",
       providers: [.apt(["libsodium-dev"]), .yum(["libsodium-devel"]), .brew(["libsodium"])]),
-    .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: hot + checks + inlined),
+    .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: hot + checks),
     .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: hot + checks),
     .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: hot),
     // The former name of CrashTolerant, for dependents that import it.
@@ -98,10 +71,10 @@ let package = Package(
       name: "Evidence", dependencies: ["PBFT", "CrashTolerant", "Simulation"],
       swiftSettings: warm),
     .target(
-      name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: hotInTests),
+      name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: warmInTests),
     .target(
       name: "PromptLanguage", dependencies: ["PBFT", "Simulation", "Language"],
-      swiftSettings: hotInTests),
+      swiftSettings: warmInTests),
     .target(
       name: "Explanations",
       dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
@@ -129,7 +102,7 @@ let package = Package(
         "Search", "FileFormats",
       ],
       swiftSettings: cold),
-    .target(name: "Cells", swiftSettings: hot + inlined),
+    .target(name: "Cells", swiftSettings: hot),
     .target(
       name: "Screens",
       dependencies: [
@@ -160,7 +133,7 @@ let package = Package(
       ]),
     .target(
       name: "Terminal", dependencies: ["Cells", "CTerminal"],
-      swiftSettings: common + packaged(with: "-O")),
+      swiftSettings: warm),
     .target(name: "Platform", swiftSettings: common),
     .executableTarget(
       name: "pbftscope",
@@ -177,31 +150,31 @@ let package = Package(
     // Embeds the demos and the files of the exported web page.
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/EmbedFiles"),
     .testTarget(
-      name: "ReplicationTests", dependencies: ["Replication", "CSodium"], swiftSettings: tests),
-    .testTarget(name: "PBFTTests", dependencies: ["PBFT", "SeedSupport"], swiftSettings: tests),
+      name: "ReplicationTests", dependencies: ["Replication", "CSodium"], swiftSettings: cold),
+    .testTarget(name: "PBFTTests", dependencies: ["PBFT", "SeedSupport"], swiftSettings: cold),
     .testTarget(
       name: "SimulationTests",
       dependencies: [
         "PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Explanations", "Scenarios",
         "Search", "FileFormats", "SeedSupport",
       ],
-      swiftSettings: tests),
+      swiftSettings: cold),
     .testTarget(
       name: "SearchTests",
       dependencies: [
         "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search",
         "AttackExplanations", "SeedSupport", "pbftscope",
       ],
-      swiftSettings: tests),
+      swiftSettings: cold),
     .testTarget(
       name: "TeachingTests",
       dependencies: [
         "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "Teaching",
         "FileFormats", "SeedSupport",
       ],
-      swiftSettings: tests),
+      swiftSettings: cold),
     .testTarget(
-      name: "CellsTests", dependencies: ["Cells", "SeedSupport"], swiftSettings: tests),
+      name: "CellsTests", dependencies: ["Cells", "SeedSupport"], swiftSettings: cold),
     .testTarget(
       name: "IntegrationTests",
       dependencies: [
@@ -214,75 +187,41 @@ let package = Package(
         "ScenarioFiles", "CustomProtocol/Golden", "Exports/Golden",
         "Compatibility/engine-revision.txt",
       ],
-      swiftSettings: tests),
+      swiftSettings: cold),
     .testTarget(
       name: "LanguageTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Cells", "Screens", "SeedSupport",
+        "Search", "Cells", "Screens", "SeedSupport",
       ],
-      swiftSettings: tests),
+      swiftSettings: cold),
     // A program that draws, echoes keys and crashes on demand, for TerminalTests to run.
     .executableTarget(
       name: "TerminalProbe", dependencies: ["Cells", "Terminal"], path: "Tests/TerminalProbe",
-      swiftSettings: common),
+      swiftSettings: cold),
     .testTarget(
       name: "TerminalTests",
       dependencies: ["Cells", "Terminal", "TerminalProbe", "TmuxSupport", "pbftscope"],
-      swiftSettings: tests),
+      swiftSettings: cold),
     // Chooses the seeds of random tests and reports a failing seed.
-    .target(name: "SeedSupport", path: "Tests/SeedSupport", swiftSettings: common),
+    .target(name: "SeedSupport", path: "Tests/SeedSupport", swiftSettings: cold),
     // Compares output with golden files.
-    .target(name: "GoldenSupport", path: "Tests/GoldenSupport", swiftSettings: common),
+    .target(name: "GoldenSupport", path: "Tests/GoldenSupport", swiftSettings: cold),
     // Runs the program in tmux.
-    .target(name: "TmuxSupport", path: "Tests/TmuxSupport", swiftSettings: common),
+    .target(name: "TmuxSupport", path: "Tests/TmuxSupport", swiftSettings: cold),
     .testTarget(
       name: "ProgramTests",
       dependencies: [
         "PBFT", "Simulation", "Language", "Scenarios", "Cells", "Screens", "Terminal",
         "TmuxSupport", "pbftscope", argumentParser,
       ],
-      swiftSettings: tests),
+      swiftSettings: cold),
     .testTarget(
       name: "ScreensTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
         "Search", "Cells", "Screens", "SeedSupport", "GoldenSupport",
       ],
-      exclude: ["Golden"], swiftSettings: tests),
+      exclude: ["Golden"], swiftSettings: cold),
   ]
 )
-
-// `make test-one` builds only the test target that it runs.
-if let selected = Context.environment["PBFTSCOPE_TEST_TARGET"] {
-  package.targets.removeAll { $0.isTest && $0.name != selected }
-}
-
-// IntegrationTests runs the program without importing it. `make test` builds the program anyway, so
-// this large target need not wait for it.
-if usesIntegratedDriver {
-  package.targets.first { $0.name == "IntegrationTests" }?.dependencies.removeAll {
-    if case .byNameItem("pbftscope", _) = $0 { true } else { false }
-  }
-}
-
-/// The names of the targets that the named target depends on, directly or not.
-func allDependencies(of name: String, in targets: [Target]) -> Set<String> {
-  var names: Set<String> = []
-  for case .byNameItem(let direct, _) in targets.first(where: { $0.name == name })?.dependencies
-    ?? []
-  where names.insert(direct).inserted {
-    names.formUnion(allDependencies(of: direct, in: targets))
-  }
-  return names
-}
-
-// The integrated driver rebuilds a target only for a change in a direct dependency, but
-// the layout of a type can also change with an indirect one.
-if usesIntegratedDriver {
-  for target in package.targets {
-    var indirect = allDependencies(of: target.name, in: package.targets)
-    for case .byNameItem(let direct, _) in target.dependencies { indirect.remove(direct) }
-    target.dependencies += indirect.sorted().map { .byName(name: $0) }
-  }
-}

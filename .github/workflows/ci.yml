@@ -6,6 +6,7 @@ permissions:
 jobs:
   ubuntu:
     runs-on: ubuntu-24.04
+    timeout-minutes: 90
     container:
       image: swift:6.3.1-jammy
       options: --init
@@ -16,6 +17,7 @@ jobs:
 
   macos:
     runs-on: macos-26
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
       - run: make test
@@ -24,6 +26,7 @@ jobs:
     if: github.ref_type == 'tag'
     needs: ubuntu
     runs-on: ubuntu-24.04
+    timeout-minutes: 45
     permissions:
       contents: write
     steps:
@@ -36,4 +39,4 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --notes ''
-          gh release upload "$GITHUB_REF_NAME" .build/package/*.tar.gz --clobber
+          gh release upload "$GITHUB_REF_NAME" .build/package/*.tar.gz .build/package/*.deb --clobber

@@ -76,9 +76,10 @@ extension Array {
   /// Orders files by the leading number of their name and then alphabetically, so that `2-x` sorts
   /// before `10-y`.
   func sortedByNumber(_ name: (Element) -> String) -> [Element] {
-    map { (number: Int(name($0).prefix { $0.isNumber }) ?? 0, file: $0) }
-      .sorted { $0.number == $1.number ? name($0.file) < name($1.file) : $0.number < $1.number }
-      .map { $0.file }
+    func key(_ file: Element) -> (number: Int, name: String) {
+      (Int(name(file).prefix(while: \.isNumber)) ?? 0, name(file))
+    }
+    return zip(map(key), self).sorted { $0.0 < $1.0 }.map { $0.1 }
   }
 }
 

@@ -13,7 +13,7 @@ struct `The build scripts on other systems` {
       copy='\(scratch.path)/a copy' && mkdir -p "$copy/Sources/A" "$copy/Tests" \(scratch.path)/bin &&
       cp -R Makefile .gitattributes .ci .packaging "$copy" && cd "$copy" && touch Sources/A/A.swift &&
       chmod a-x .ci/* .packaging/* &&
-      for tool in awk cat comm cut date dirname find grep head ln make mkdir mktemp paste rm sed sh sleep sort tee touch wc
+      for tool in awk cat cksum comm cut date dirname find grep head ln make mkdir mktemp paste rm sed sh sleep sort tee touch wc xargs
       do ln -s "$(command -v $tool)" ../bin/$tool; done
       """)
     try #require(result.status == 0, "\(result.output)")
@@ -35,7 +35,6 @@ struct `The build scripts on other systems` {
         --version) echo 'Swift version \(version) (swift-\(version)-RELEASE)'; echo 'Target: \(target)' ;;
         *--show-bin-path*) echo \(scratch.path)/bin ;;
         *--help-hidden*) echo native ;;
-        *) echo "build kind $PBFTSCOPE_BUILD" >> \(scratch.path)/calls ;;
       esac
       """)
   }
@@ -46,21 +45,25 @@ struct `The build scripts on other systems` {
     return (result.status, result.output, try scratch.text(of: "calls"))
   }
 
-  @Test(arguments: [
-    ("6.3.1", "x86_64-unknown-linux-gnu", true), ("6.4", "x86_64-unknown-linux-gnu", false),
-    ("6.2.1", "x86_64-unknown-linux-gnu", false), ("6.3.1", "arm64-apple-macosx26.0", false),
-  ])
-  func
-    `make run starts the program where SwiftPM put it, and uses internal flags only where tested`(
-      version: String, target: String, isTested: Bool
-    ) throws
-  {
-    try mockSwift(version, target: target)
-    let result = try run("make run")
+  @Test(
+    arguments: ["", "PBFTSCOPE_BUILD=none PBFTSCOPE_DRIVER=integrated", "PBFTSCOPE_DRIVER=x"],
+    ["6.2.1", "6.3.1", "6.4"])
+  func `make run is the same on every toolchain, and ignores the variables of earlier releases`(
+    variables: String, version: String
+  ) throws {
+    try mockSwift(version)
+    let result = try run("\(variables) make run")
     #expect(result.status == 0 && result.output.hasSuffix("started\n"), "\(result.output)")
-    #expect(result.calls.contains("build kind run") && !result.calls.contains("--build-system"))
-    #expect(result.calls.contains("--use-integrated-swift-driver") == isTested)
-    #expect(result.calls.contains("-Xswiftc") == isTested)
+    #expect(
+      result.calls.contains(
+        "swift build --product pbftscope -c release --scratch-path .build/run -debug-info-format none --traits FastBuild\n"
+      ))
+  }
+
+  @Test func `the tests run with the stack of a thread on macOS`() throws {
+    try mockSwift("6.4")
+    try mock("pbftscopePackageTests.xctest", "ulimit -s")
+    #expect(try run("sh -c 'ulimit -S -s 4096; sh .ci/test'").output == "512\n")
   }
 
   @Test(arguments: [
@@ -130,6 +133,27 @@ struct `The build scripts on other systems` {
     #expect(
       result.calls.contains("--static-swift-stdlib --build-system native")
         && !result.calls.contains("defsym"))
+  }
+
+  @Test(arguments: ["6.3.1", "6.4"])
+  func
+    `the packaged build uses the integrated driver only where tested, and then starts afresh after a change`(
+      version: String
+    ) throws
+  {
+    try mockSwift(version)
+    try mock("swiftc")
+    try mock("clang", "echo missing.a")
+    func keepsObjects(after change: String) throws -> Bool {
+      let build = "sh .packaging/build", folder = ".build/package/build"
+      return try run(
+        "sh -ec '\(build); mkdir -p \(folder)/A; \(change); \(build); test -e \(folder)/A'"
+      ).status == 0
+    }
+    #expect(try keepsObjects(after: "true"))
+    #expect(try keepsObjects(after: "echo x > Sources/A/A.swift") == (version == "6.4"))
+    #expect(
+      try scratch.text(of: "calls").contains("--use-integrated-swift-driver") == (version != "6.4"))
   }
 
   @Test func `a checkout keeps LF line endings even if Git is set to convert them`() throws {
