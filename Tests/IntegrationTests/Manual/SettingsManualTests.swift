@@ -24,13 +24,13 @@ import Testing
     try expectGolden(page, at: Self.path)
   }
 
-  /// A Markdown list of the actions that the user can rebind, with their keys and help texts.
+  /// A Markdown list of the actions that the user can rebind, with their keys.
   private static var actionList: String {
     KeyBinding.Group.allCases.compactMap { group in
-      let lines = KeyTable.table.filter { $0.group == group }.compactMap { entry in
-        entry.name.map { "- `\($0)`, \(keysAsMarkdown(entry)): \(entry.helpText).\n" }
+      let actions = KeyTable.table.filter { $0.group == group }.compactMap { entry in
+        entry.name.map { "`\($0)` (\(keysAsMarkdown(entry)))" }
       }
-      return lines.isEmpty ? nil : "\n### \(group.title)\n\n" + lines.joined()
+      return actions.isEmpty ? nil : "\n**\(group.title):** \(actions.joined(separator: ", "))\n"
     }
     .joined()
   }

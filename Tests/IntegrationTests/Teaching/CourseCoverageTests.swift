@@ -59,17 +59,18 @@ import TmuxSupport
   }
 
   @Test func `the manual's course index matches the output of the "outline" command`() throws {
-    let outline = try Program.run("outline").output
+    let parts = try Program.run("outline").output.split(separator: "\n## Index of topics\n")
+    #expect(parts.count == 2 && CourseTopic.allCases.allSatisfy { parts[1].contains($0.question) })
     try expectGolden(
       """
       # Course
 
-      The built-in lessons and exercises, in an order that a course can follow.
+      The built-in lessons, in an order that a course can follow.
 
-      `pbftscope 6-why-3f-1` opens a lesson, and `pbftscope outline` prints these tables. \
+      `pbftscope 6-why-3f-1` opens a lesson, and `pbftscope outline` prints this table with an index of topics, quiz questions and exercises. \
       [Teaching and grading](Teaching-and-grading.md) explains how to present them.
 
-      \(outline)
+      \(parts[0])
       """, at: "Sources/pbftscope/Manual.docc/Course.md")
   }
 
