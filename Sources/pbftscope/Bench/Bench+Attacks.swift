@@ -40,7 +40,7 @@ extension Bench {
   ///
   /// Each search disables one rule, and each rule is tried with five seeds.
   private func measureDivergenceSearch(_ name: String, after commands: [Command]) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     var (times, moveCounts, replayCounts): ([Double], [Int], [Int]) = ([], [], [])
     for rule in Self.rulesPreventingDivergence {
       var configuration: Configuration = Configuration()
@@ -79,7 +79,7 @@ extension Bench {
   ///
   /// It also reports the memory growth over 100,000 further candidates.
   private func measureSearchThroughput(_ name: String) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     func candidatesPerSecond(plans: Int, jobs: Int) throws -> Double {
       let (search, seconds): (AttackSearch, Double) = try Self.search(
         for: .violated(nil), Configuration(), SearchLimits(maxPlans: plans), jobs: jobs)
@@ -110,7 +110,7 @@ extension Bench {
   /// demo's configuration, without its commands. The rules in `rulesPreventingDivergence` have
   /// their own benchmark and are skipped.
   private func measureSearchForKnownViolations(_ name: String) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     for rule in Rule.allCases where !Self.rulesPreventingDivergence.contains(rule) {
       guard let demo = BuiltInScenario(named: "rules/\(rule.name)"),
         let scenario = try? Scenario(parsing: demo.text), let goal = scenario.expectedViolation

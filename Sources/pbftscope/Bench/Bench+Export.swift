@@ -16,7 +16,7 @@ extension Bench {
   /// The benchmark also exports a run with a primary crash, for several run lengths, cluster sizes
   /// and protocols.
   func measureExport(_ name: String) throws {
-    if isSelected("\(name)-lessons") {
+    if begins("\(name)-lessons") {
       let measurements: [ExportMeasurement] = try BuiltInScenario.lessons.map {
         try measureWebPageExport(of: $0.text)
       }
@@ -27,7 +27,7 @@ extension Bench {
           "\"lessons\":\(measurements.count),\"mostBytes\":\(measurements.map(\.byteCount).max() ?? 0)"
       )
     }
-    if isSelected("\(name)-lost-checkpoints") {
+    if begins("\(name)-lost-checkpoints") {
       let model: Model = try Self.makeModel(afterKeys: "blose check\rO")
       let start: ContinuousClock.Instant = ContinuousClock.now
       let page: String = try RunExporter(
@@ -42,7 +42,7 @@ extension Bench {
       ("n7", "n=7", 1_000),
       ("n16", "n=16", 1_000),
     ]
-    for run in runs where isSelected("\(name)-\(run.name)") {
+    for run in runs where begins("\(name)-\(run.name)") {
       let measurement: ExportMeasurement = try measureWebPageExport(
         of:
           "world \(run.settings) clients=2\nload 300ms\nstep 298\nstop\ncrash R0\nstep \(run.steps - 300)\nstop"

@@ -32,7 +32,7 @@ extension Bench {
     for (lengthLabel, steps) in Self.runLengths {
       for (nameSuffix, settings, keepsHistory) in Self.variants {
         let name = "\(name)\(nameSuffix)-\(lengthLabel)-\(keepsHistory ? "kept" : "straight")"
-        if name == only {
+        if name == only, begins(name) {
           try measureLongRun(name, steps, with: settings, keepingHistory: keepsHistory)
         } else if isSelected(name),
           let process = ProcessLauncher(["bench", "--only", name]).start()

@@ -8,7 +8,7 @@ extension Bench {
   ///
   /// Each rate is the median of five runs, and the two kinds of run alternate.
   func measureMACs(_ name: String, _ requestCount: Int) {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     func deliveriesPerSecond(usingMACs: Bool) -> Double {
       var configuration: Configuration = Self.configuration(.ed25519, clients: 10)
       configuration.settings.usesMACs = usingMACs

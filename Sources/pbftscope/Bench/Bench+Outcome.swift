@@ -21,7 +21,7 @@ extension Bench {
   private func measure(
     _ questions: [(name: String, keys: String)], as name: String, until text: String
   ) throws {
-    for question in questions where isSelected("\(name)-\(question.name)") {
+    for question in questions where begins("\(name)-\(question.name)") {
       var times: [Double] = []
       for _ in 0..<5 {
         let scratch: ScratchFolder = try ScratchFolder()

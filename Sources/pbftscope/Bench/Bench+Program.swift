@@ -7,7 +7,7 @@ extension Bench {
   /// The key is pressed as soon as the first frame is complete. Where the system reports it, the CPU
   /// time from then until the key has acted is printed too.
   func measureStartUp(_ name: String, key: String, until response: String) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     var (frameTimes, keyTimes, cpuTimes): ([Double], [Double], [Double]) = ([], [], [])
     for _ in 0..<11 {
       let scratch = try ScratchFolder()
@@ -42,7 +42,7 @@ extension Bench {
   /// The simulation runs under load at normal speed and 30 frames per second, and is measured on
   /// the Cluster, Network and Diagram tabs.
   func measureCPUUse(_ name: String) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     let scratch = try ScratchFolder()
     guard let terminal = PseudoTerminal([], columns: 200, rows: 60, state: scratch.path),
       terminal.read(for: .seconds(10), until: Self.endOfFrameText)

@@ -9,7 +9,7 @@ extension Bench {
   ///
   /// The cluster is under load, with a crashed primary and 33% message loss.
   func measureStallDiagnostics(_ name: String) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     var world = World(Configuration(clientCount: 5))
     func perform(_ command: Command) throws { _ = try world.perform(command) }
     try perform(.load(every: .milliseconds(200)))

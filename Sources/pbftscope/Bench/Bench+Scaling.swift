@@ -36,7 +36,7 @@ extension Bench {
       try ["export", run($0, "n=16 clients=64 scheme=ideal"), "--format", "html"]
     }
     try scale("grade", from: 100) { try ["grade", "exercises/2", download($0)] }
-    for scheme in ["ed25519", "ideal"] where isSelected("\(name)-diff-to-run-\(scheme)") {
+    for scheme in ["ed25519", "ideal"] where begins("\(name)-diff-to-run-\(scheme)") {
       let scenario: String = try run(10_000, "scheme=\(scheme)")
       try compare(
         "\(name)-diff-to-run-\(scheme)", ["run", scenario], ["diff", scenario, scenario])
@@ -48,7 +48,7 @@ extension Bench {
     _ name: String, _ first: @autoclosure () throws -> [String],
     _ second: @autoclosure () throws -> [String]
   ) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     let commands: [[String]] = try [first(), second()]
     let rounds: [[Double]] = try (0..<3).map { _ in try commands.map(Self.seconds(toRun:)) }
     let medians: [Double] = commands.indices.map { index in Self.median(rounds.map { $0[index] }) }

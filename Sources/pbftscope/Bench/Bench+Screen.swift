@@ -19,7 +19,9 @@ extension Bench {
       try history.perform(.load(every: .milliseconds(200)))
       try history.perform(.run(.seconds(2)))
       try history.perform(.crash(ReplicaID(0)))
-      for tab in tabs { measureFrame("\(name)-\(tab.stableName)", Model(history: history), tab) }
+      for tab in tabs where begins("\(name)-\(tab.stableName)") {
+        measureFrame("\(name)-\(tab.stableName)", Model(history: history), tab)
+      }
     }
   }
 
@@ -29,7 +31,7 @@ extension Bench {
     for settings in [Settings(), longLog] {
       for size in [Size(columns: 80, rows: 24), Size(columns: 200, rows: 60)] {
         let fullName: String = "\(name)-L\(settings.logSize)-\(size.columns)x\(size.rows)"
-        guard isSelected(fullName) else { continue }
+        guard begins(fullName) else { continue }
         var history: History = History(
           Configuration(settings: settings, clientCount: 10, scheme: .ideal))
         try history.perform(.load(every: .milliseconds(50)))
@@ -45,7 +47,7 @@ extension Bench {
     for (question, keys) in [
       ("crashed-primary", "c"), ("equivocation", "e"), ("lost-checkpoints", "blose check\r"),
     ]
-    where isSelected("\(name)-\(question)") {
+    where begins("\(name)-\(question)") {
       var model: Model = try Self.makeModel(afterKeys: keys + "O ")
       model.workQueue.runsWorkInSlices = true
       let times: [Double] = (0..<14).flatMap { _ in

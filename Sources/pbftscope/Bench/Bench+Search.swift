@@ -11,7 +11,7 @@ extension Bench {
   /// recognises visited states.
   func measureSuccessorGeneration(_ name: String) throws {
     let (deliveryName, searchKeyName) = ("\(name)-deliver", "\(name)-situation")
-    guard isSelected(deliveryName) || isSelected(searchKeyName) else { return }
+    guard begins(deliveryName) || begins(searchKeyName) else { return }
     var world = try Self.typicalInitialState()
     let messageIDs = world.inFlight.map(\.id)
     func run(computingKeys: Bool) throws -> Double {
@@ -50,7 +50,7 @@ extension Bench {
   func measureRandomSimulations(_ name: String) {
     var jobs = 1
     while jobs <= ParallelOptions.processorCount {
-      if isSelected("\(name)-\(jobs)") {
+      if begins("\(name)-\(jobs)") {
         var fuzzCampaign = FuzzCampaign()
         let start = ContinuousClock.now
         fuzzCampaign.search(from: 1, jobs: jobs) { $0.statistics.runCount >= 1_000 }

@@ -11,7 +11,7 @@ extension Bench {
   ///
   /// A write after a key press is also synced to disk.
   func measureJournal(_ name: String) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     let scratch = try ScratchFolder()
     var history = History(Configuration())
     try history.perform(.load(every: .milliseconds(200)))
@@ -43,11 +43,11 @@ extension Bench {
   }
 
   /// Measures the milliseconds to save a session and to load it.
-  func measureSession(_ name: String) throws {
-    guard isSelected(name) else { return }
+  func measureSession(_ name: String, _ scheme: Scheme) throws {
+    guard begins(name) else { return }
     let scratch = try ScratchFolder()
     let path = "\(scratch.path)/session.pbft"
-    let (history, _) = try Self.makeHistoryUnderLoad(.ideal, steps)
+    let (history, _) = try Self.makeHistoryUnderLoad(scheme, steps)
     let model = Model(history: history)
     do throws(FileError) {
       var start = ContinuousClock.now

@@ -8,7 +8,7 @@ extension Bench {
   /// The states come from two separate runs of a cluster under load, with a crashed primary and
   /// lossy links. Times are in microseconds.
   func measureStateHash(_ name: String, replicas: Int) throws {
-    guard isSelected(name), let cluster = Cluster(replicaCount: replicas)
+    guard begins(name), let cluster = Cluster(replicaCount: replicas)
     else { return }
     let configuration = Configuration(settings: Settings(cluster: cluster), scheme: .ideal)
     var worlds = [World(configuration), World(configuration)]

@@ -13,7 +13,7 @@ extension Bench {
   /// - looking up one message;
   /// - reading which kinds of event occurred at each step.
   func measureHistoryQueries(_ name: String) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     var history = try Self.makeHistoryUnderLoad(.ideal, steps).history
     func measure(_ query: String, _ work: () -> Void) {
       let start = ContinuousClock.now

@@ -19,6 +19,11 @@ struct Bench: ParsableCommand {
   @Option(help: "Run only the benchmarks whose name contains this text.")
   var only = ""
 
+  private var names: NameList = NameList()
+
+  /// The names of all benchmarks, as they are considered; a command's properties must be decodable.
+  private final class NameList: Decodable { var all: [String] = [] }
+
   func validate() throws {
     guard frames > 0 else { throw ValidationError("--frames must be at least 1.") }
   }
@@ -53,7 +58,8 @@ struct Bench: ParsableCommand {
     try measureCPUUse("idle-cpu")
     try measureStallDiagnostics("progress")
     try measureJournal("journal")
-    try measureSession("session")
+    try measureSession("session", .ideal)
+    try measureSession("session-ed25519", .ed25519)
     try measureStateHash("state-hash", replicas: 4)
     try measureStateHash("state-hash-13", replicas: 13)
     try measureSuccessorGeneration("search")
@@ -61,9 +67,25 @@ struct Bench: ParsableCommand {
     try measureAttackSearch("attack")
     try measureExport("export")
     try measureScaling("scaling")
+    guard names.all.contains(where: { only.isEmpty || $0.contains(only) }) else {
+      let groups: Set<Substring> = Set(names.all.map { $0.prefix { $0 != "-" } })
+      throw fail(
+        "--only \(only): no benchmark has this in its name; the names start with "
+          + groups.sorted().joined(separator: ", "))
+    }
   }
 
-  func isSelected(_ name: String) -> Bool { only.isEmpty || name.contains(only) }
+  func isSelected(_ name: String) -> Bool {
+    names.all.append(name)
+    return only.isEmpty || name.contains(only)
+  }
+
+  /// Returns whether a benchmark is selected, and if so names it on stderr.
+  func begins(_ name: String) -> Bool {
+    guard isSelected(name) else { return false }
+    StandardStreams.writeMessage("pbftscope: running \(name)")
+    return true
+  }
 
   // MARK: The engine
 
@@ -75,7 +97,7 @@ struct Bench: ParsableCommand {
     _ name: String, _ scheme: Scheme, observing: World.Records, _ requestCount: Int,
     of protocol: ReplicationProtocol = .pbft
   ) {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     let configuration = Self.configuration(scheme, clients: 10).adapted(to: `protocol`)
     var world = World(configuration, observing: observing)
     let start = ContinuousClock.now
@@ -92,7 +114,7 @@ struct Bench: ParsableCommand {
   ///
   /// It compares the fastest of five runs with checking to the fastest of five runs without.
   private func measureInvariantChecker(_ name: String, _ requests: Int) {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     func run(_ records: World.Records) -> Double {
       var world = World(Self.configuration(.ideal, clients: 10), observing: records)
       let start = ContinuousClock.now
@@ -115,7 +137,7 @@ struct Bench: ParsableCommand {
   ///
   /// Neither run records its history.
   private func measureMemoryGrowth(_ name: String) {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     func run(_ requests: Int) -> (resident: Int, seconds: Double) {
       let start = ContinuousClock.now
       var world = World(Self.configuration(.ideal, clients: 10), observing: .invariants)
@@ -143,7 +165,7 @@ struct Bench: ParsableCommand {
   /// Measures message deliveries per second while the simulator records its full history and
   /// reports every trace event.
   private func measureHistory(_ name: String, _ scheme: Scheme, _ steps: Int) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     let start = ContinuousClock.now
     let (_, deliveryCount) = try Self.makeHistoryUnderLoad(scheme, steps)
     let seconds = Self.seconds(since: start)
@@ -154,7 +176,7 @@ struct Bench: ParsableCommand {
 
   /// Measures the memory per step of history, and the time to seek to a random step.
   private func measureHistoryMemoryAndSeek(_ name: String, _ scheme: Scheme) throws {
-    guard isSelected(name) else { return }
+    guard begins(name) else { return }
     let residentBytesBefore = MemoryUsage.residentBytes
     var (history, _) = try Self.makeHistoryUnderLoad(scheme, steps)
     if let residentBytesBefore, let residentBytesAfter = MemoryUsage.residentBytes {

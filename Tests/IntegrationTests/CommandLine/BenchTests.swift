@@ -57,6 +57,17 @@ import Testing
     #expect(runs.allSatisfy { $0.executed == 200 && $0.deliveries == 5_824 })
   }
 
+  @Test func `each benchmark is named on stderr, and an unknown name is an error`() throws {
+    let named = try Program.shell(
+      "('\(Program.path)' bench --only engine-ideal --requests 10 > /dev/null)")
+    #expect(
+      named.output
+        == "pbftscope: running engine-ideal\npbftscope: running engine-ideal-invariants\n")
+    let unknown = try Program.run("bench --only nosuch")
+    #expect(unknown.status == 2 && unknown.output.contains("--only nosuch: no benchmark"))
+    #expect(unknown.output.contains("engine, export"))
+  }
+
   /// One line of the benchmarks' JSON output.
   private struct BenchmarkResult: Decodable {
     /// The name of the measurement, such as `start-up`.
@@ -70,7 +81,7 @@ import Testing
   }
 
   private func benchmarkResults(_ output: String) throws -> [BenchmarkResult] {
-    try output.split(separator: "\n").map {
+    try output.split(separator: "\n").filter { !$0.hasPrefix("pbftscope: running ") }.map {
       try JSONDecoder().decode(BenchmarkResult.self, from: Data($0.utf8))
     }
   }
