@@ -57,10 +57,10 @@ package struct Console: ~Copyable {
   /// Asks the terminal about itself before the first frame, without waiting for the replies.
   ///
   /// They arrive as ``Input/backgroundColour(isLight:)`` and ``Input/wideSymbols``. Only a terminal
-  /// with 256 colours is asked for the colour, and only one that can show symbols for their width.
+  /// with colours is asked for the colour, and only one that can show symbols for their width.
   package mutating func request(backgroundColour: Bool, symbolWidth: Bool) {
     let asksForWidth: Bool = symbolWidth && !glyphs.isASCII
-    ct_query(backgroundColour && depth == .indexed256, asksForWidth)
+    ct_query(backgroundColour && depth != .none, asksForWidth)
     decoder.awaitsSymbolWidth = asksForWidth && ct_awaits_reply()
   }
 

@@ -3,8 +3,9 @@ internal import Cells
 /// Decodes a terminal's byte stream into input events.
 ///
 /// The decoder reads no clock: the same bytes and timeouts give the same inputs, however the bytes
-/// are split into chunks. Unknown escape sequences are skipped. ESC always starts a new sequence,
-/// so that an unfinished sequence cannot consume the next one. The grammar is that of ECMA-48, plus
+/// are split into chunks. Unknown escape sequences are skipped. Except as a mouse coordinate, ESC
+/// starts a new sequence, so that an unfinished sequence cannot consume the next one.
+/// The grammar is that of ECMA-48, plus
 /// xterm's extensions for mouse events, colour queries and bracketed paste.
 struct InputDecoder {
   /// The decoded inputs that have not been returned yet.
@@ -106,6 +107,7 @@ struct InputDecoder {
   mutating func feed(_ bytes: some Sequence<UInt8>) { for byte in bytes { feed(byte) } }
 
   private mutating func feed(_ byte: UInt8) {
+    if case .mouse(let bytes) = state, !bytes.isEmpty { return handleMouseByte(byte, bytes) }
     if byte == Self.escapeByte {
       queueUndecidedKey()
       if case .escape = state { replyBytes = [] }
@@ -271,8 +273,9 @@ struct InputDecoder {
   }
 
   private mutating func handleMouseByte(_ byte: UInt8, _ bytes: [UInt8]) {
-    // A legacy mouse report encodes the number n as the byte n + 32, so a byte below 32 is invalid.
-    guard byte >= 32 else {
+    // A legacy mouse report encodes the number n as the byte n + 32. For a coordinate beyond 223,
+    // a terminal sends 0 or lets the byte overflow, so only the button must be 32 or more.
+    guard byte >= 32 || !bytes.isEmpty else {
       state = .text
       handleTextByte(byte)
       return

@@ -57,6 +57,15 @@ extension ProgramInTerminal {
       #expect(terminal.read(for: Tmux.timeout, until: "theme high-contrast"))
     }
 
+    @Test(arguments: ["xterm", "screen"])
+    func `a white terminal with eight colours gets the light theme`(name: String) throws {
+      let (terminal, _) = try launch([], ["TERM": name])
+      #expect(terminal.read(for: Tmux.timeout, until: Self.backgroundQuery))
+      // `t` selects the theme after the current one.
+      terminal.type("\u{1B}]11;rgb:ffff/ffff/ffff\u{1B}\\" + Self.deviceAttributesReply + "t")
+      #expect(terminal.read(for: Tmux.timeout, until: "high-contrast"))
+    }
+
     @Test func `the theme follows COLORFGBG if the terminal does not reply`() throws {
       let (terminal, _) = try launch([], ["COLORFGBG": "0;15"])
       #expect(terminal.read(for: Tmux.timeout, until: Self.lightBackgroundCode))

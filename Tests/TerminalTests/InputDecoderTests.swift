@@ -225,4 +225,11 @@ import Testing
         .paste("never ended"), .key(.character("q")),
       ])
   }
+
+  @Test(arguments: UInt8(0)...32)
+  func `a legacy mouse report beyond column or row 223 is ignored`(overflow: UInt8) {
+    for coordinates in [[overflow, 99], [99, overflow], [overflow, overflow]] {
+      #expect(inputs(Array("\u{1B}[M ".utf8) + coordinates + Self.rightArrow) == [.key(.right)])
+    }
+  }
 }

@@ -5,12 +5,15 @@ extension Question {
   /// Whether the choices are listed as 1), 2), 3) for the student to pick from.
   ///
   /// Choices such as `R1` and `R2` need no such list, because the student can type the replica's
-  /// number.
+  /// number. Choices such as `seq 1, seq 2` do.
   package var hasNumberedChoices: Bool {
     let containedNumbers: [String] = numbersInChoices.compactMap { $0 }
     return !choices.isEmpty
-      && (containedNumbers.isEmpty || Set(containedNumbers).count < containedNumbers.count)
+      && (containedNumbers.isEmpty || hasListAsChoice
+        || Set(containedNumbers).count < containedNumbers.count)
   }
+
+  private var hasListAsChoice: Bool { choices.contains { Self.numbers(in: $0)?.count ?? 0 > 1 } }
 
   /// The choices as displayed: either numbered, as in `2) Yes`, or in brackets, as in `[R1]`.
   package var listedChoices: [String] {
@@ -36,6 +39,25 @@ extension Question {
     else { return nil }
     return String(digits)
   }
+
+  /// Reads a list such as `seq 1, seq 2`, `R1 and R2`, `1 2 3` or `1-5`; nil for any other text.
+  private static func numbers(in text: String) -> Set<Int>? {
+    let words: [Substring] = ["-", "–", ".."].reduce(text.lowercased()) {
+      $0.replacing($1, with: " to ")
+    }
+    .split { " ,={}".contains($0) }.filter { !["seq", "n", "and"].contains($0) }
+    var numbers: [Int] = []
+    for (previous, word) in zip([""] + words, words) where word != "to" {
+      guard let value = number(in: String(word)).flatMap({ naturalNumber($0) }),
+        let first = previous == "to" ? numbers.last : value,
+        (0...maxRangeLength).contains(value - first)
+      else { return nil }
+      numbers += first...value
+    }
+    return numbers.isEmpty || words.last == "to" ? nil : Set(numbers)
+  }
+
+  private static let maxRangeLength: Int = 1_000
 
   /// Returns the index of the choice that a digit key selects immediately, or nil.
   ///
@@ -97,6 +119,11 @@ extension Question {
     let spellings: [String] = [lowercasedText, lowercasedText.replacing("n = ", with: "seq ")]
     if let index = choices.firstIndex(where: { spellings.contains($0.lowercased()) }) {
       return .choice(index)
+    }
+    if hasListAsChoice, let numbers = Self.numbers(in: text) {
+      // A list that is not among the choices is a wrong answer.
+      return choices.firstIndex { Self.numbers(in: $0) == numbers }.map(StudentAnswer.choice)
+        ?? .value(.word(text))
     }
     let matchingIndices: [Int] = choices.indices.filter { index in
       Self.number(in: text).map { $0 == numbersInChoices[index] }

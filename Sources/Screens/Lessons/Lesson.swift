@@ -140,6 +140,12 @@ package struct Lesson: Sendable {
 
   var isOver: Bool { nextLineIndex >= scenario.lines.count }
 
+  /// Whether the user has reached the last stop, and solved its task if it has one.
+  var isFinished: Bool {
+    stopCount > 0 && reachedStops.count >= stopCount
+      && assignmentProgress?.attempt.isSolved != false
+  }
+
   /// Returns the index of the latest lesson stop at or before the current step; nil if there is
   /// none.
   ///

@@ -136,6 +136,9 @@ extension Model {
     guard let exercise = nextExercise ?? exercises.first else {
       return showError("no exercises were found with the demos")
     }
-    update(StartTab.self) { $0.select(demoAt: exercise.path, in: $1.scene) }
+    update(StartTab.self) {
+      $0.select(demoAt: exercise.path, in: $1.scene)
+      $0.hasSelectedNextDemo = $1.scene.lesson?.isFinished == true
+    }
   }
 }

@@ -77,8 +77,11 @@ struct WhyWindowDrawing: Drawing {
     }
     buffer.put("\(replica) seq", at: region.origin, style: .label, maxWidth: region.columns)
     for (column, milestone) in phases.enumerated() {
+      // A space follows each heading, and the first one starts a cell further left.
+      let fits: Bool = milestone.name.count + min(column, 1) <= width
       buffer.put(
-        milestone.name, at: Position(x: columnStartX(column) + min(column, 1), y: region.y),
+        fits ? milestone.name : milestone.abbreviation,
+        at: Position(x: columnStartX(column) + min(column, 1), y: region.y),
         style: .label,
         maxWidth: width)
     }
@@ -100,7 +103,7 @@ struct WhyWindowDrawing: Drawing {
         ], at: Position(x: region.x, y: y), maxWidth: region.columns)
       for (column, milestone) in phases.enumerated() {
         let isSelected = n == cell.sequence && milestone == cell.milestone
-        let cellSpan = phaseSpan(n, milestone, replica)
+        let cellSpan = phaseSpan(n, milestone, replica, width: width - 2)
         let style = isSelected ? cellSpan.style.reverse : cellSpan.style
         // Apply the "changed" highlight to the value only, not to the brackets around it.
         let bracketStyle =
@@ -117,10 +120,12 @@ struct WhyWindowDrawing: Drawing {
 
   /// Returns a cell such as `✓ 3/3`: a mark for whether the phase is reached, then the vote count
   /// if there is one.
-  private func phaseSpan(_ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID) -> Span {
+  private func phaseSpan(_ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID, width: Int)
+    -> Span
+  {
     let isReached = world.hasReached(milestone, n, at: id)
     if !isReached, world.progress(of: n, at: id).detail == .discarded {
-      return Span("discarded", .muted)
+      return Span(width < "discarded".count ? "disc." : "discarded", .muted)
     }
     let votes = Self.voteCounts(n, milestone, id, in: world)
     let hasCellChanged = scene.hasChanged {
@@ -183,6 +188,19 @@ struct WhyWindowDrawing: Drawing {
     // If nothing is awaited, the rule is the answer.
     return (isStuckElsewhere ? detailLines + pictures : pictures + detailLines)
       + (explanation.wait == nil ? ruleLines + eventLines : eventLines + ruleLines)
+  }
+}
+
+extension Milestone {
+  fileprivate var abbreviation: String {
+    switch self {
+    case .prePrepared: "pre-pr."
+    case .prepared: "prep."
+    case .committed: "comm."
+    case .executed: "exec."
+    case .accepted: "acc."
+    case .logged, .chosen: name
+    }
   }
 }
 

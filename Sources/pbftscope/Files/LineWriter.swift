@@ -5,11 +5,19 @@ internal import Platform
 /// escaped.
 struct LineWriter {
   private var writer: BufferedWriter
+  /// Whether a long line breaks between words; a file or a pipe always gets it whole.
+  private let wrapsOnTerminal: Bool
 
   /// Creates a writer for a file descriptor, which is stdout by default.
-  init(_ stream: Int32 = STDOUT_FILENO) { writer = BufferedWriter(stream) }
+  init(_ stream: Int32 = STDOUT_FILENO, wrapsOnTerminal: Bool = false) {
+    (writer, self.wrapsOnTerminal) = (BufferedWriter(stream), wrapsOnTerminal)
+  }
 
-  mutating func write(_ line: String) { writer.write(line.escapingControlCharacters + "\n") }
+  mutating func write(_ line: String) {
+    let text: String = line.escapingControlCharacters
+    writer.write(
+      (wrapsOnTerminal ? StandardStreams.wrapped(text, for: writer.descriptor) : text) + "\n")
+  }
 
   /// Writes a text of several lines.
   mutating func write(lines text: String) {
@@ -34,15 +42,17 @@ struct LineWriter {
   }
 
   /// Writes lines to stdout and flushes them; throws if a write fails.
-  static func print(_ lines: [String]) throws(FileError) {
-    var output: LineWriter = LineWriter()
+  static func print(_ lines: [String], wrapsOnTerminal: Bool = false) throws(FileError) {
+    var output: LineWriter = LineWriter(wrapsOnTerminal: wrapsOnTerminal)
     for line in lines { output.write(line) }
     try output.finish()
   }
 
   /// Writes a text and a final line break to stdout and flushes them; throws if a write fails.
-  static func print(text: some StringProtocol) throws(FileError) {
-    try print(text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0) })
+  static func print(text: some StringProtocol, wrapsOnTerminal: Bool = false) throws(FileError) {
+    try print(
+      text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0) },
+      wrapsOnTerminal: wrapsOnTerminal)
   }
 }
 

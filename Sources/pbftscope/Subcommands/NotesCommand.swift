@@ -36,15 +36,17 @@ struct NotesCommand: ParsableCommand {
       let notes = try Self.notes(path)
       if notes.text != shownText {
         shownText = notes.text
-        if !redrawsInPlace { try LineWriter.print(text: shownText) }
+        if !redrawsInPlace { try LineWriter.print(text: shownText, wrapsOnTerminal: true) }
       }
       if once { return }
       if redrawsInPlace {
         let elapsedMinutes = Int(start.duration(to: .now).components.seconds) / 60
         let plannedMinutesText = notes.minutes.map { " of \($0)" } ?? ""
+        let page: String = StandardStreams.wrapped(
+          escapingControlsExceptNewlines(shownText), for: STDOUT_FILENO)
         // Move the cursor to the top left and clear the screen, so that the notes do not scroll.
         if StandardStreams.writeUnescaped(
-          "\u{1b}[H\u{1b}[2J\(escapingControlsExceptNewlines(shownText))\n\n\(elapsedMinutes)\(plannedMinutesText) minutes\n",
+          "\u{1b}[H\u{1b}[2J\(page)\n\n\(elapsedMinutes)\(plannedMinutesText) minutes\n",
           on: STDOUT_FILENO) != nil
         {
           return

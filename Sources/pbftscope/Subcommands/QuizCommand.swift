@@ -167,7 +167,7 @@ struct QuizCommand: ParsableCommand {
   /// Each answer is one line of stdin. The quiz ends early at the end of the input.
   private func ask(_ items: [QuizItem]) throws {
     let isInteractive = isatty(STDIN_FILENO) == 1
-    var output = LineWriter()
+    var output = LineWriter(wrapsOnTerminal: true)
     var (correctCount, answeredCount) = (0, 0)
     let input: LineReader = LineReader(.standardInput())
     asking: for (index, item) in items.enumerated() {

@@ -21,7 +21,7 @@ struct RulesCommand: ParsableCommand {
 
   func run() throws {
     let lines = try name.map { RuleCatalogue.entry(of: try rule($0)) } ?? RuleCatalogue.overview
-    try LineWriter.print(lines)
+    try LineWriter.print(lines, wrapsOnTerminal: true)
   }
 
   /// Returns the rule with this name, or throws an error that may suggest a similar name.

@@ -113,9 +113,8 @@ final class ProgressLine: @unchecked Sendable {
   /// Replaces the line without escape sequences, so that it works on any terminal.
   private func draw(_ text: String) {
     guard drawnColumns > 0 || !text.isEmpty else { return }
-    var size: winsize = winsize()
-    _ = ioctl(STDERR_FILENO, UInt(TIOCGWINSZ), &size)
-    let line: String = String(text.prefix(size.ws_col > 0 ? Int(size.ws_col) - 1 : 79))
+    let width: Int = StandardStreams.terminalWidth(of: STDERR_FILENO) ?? 80
+    let line: String = String(text.prefix(width - 1))
     send("\r" + line.padded(drawnColumns) + (line.isEmpty ? "\r" : ""))
     drawnColumns = line.count
   }

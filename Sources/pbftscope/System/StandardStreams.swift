@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Cells
 internal import Language
 internal import Platform
 
@@ -50,6 +51,22 @@ enum StandardStreams {
     signal(SIGPIPE, SIG_IGN)
     defer { sigaction(SIGPIPE, &previousAction, nil) }
     return write(Array(text.utf8), to: stream)
+  }
+
+  /// Returns the number of columns, or nil if the stream is not a terminal of known size.
+  static func terminalWidth(of stream: Int32) -> Int? {
+    var size: winsize = winsize()
+    return ioctl(stream, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : nil
+  }
+
+  /// Breaks long lines between words if the stream is a terminal, and keeps their indentation.
+  static func wrapped(_ text: String, for stream: Int32) -> String {
+    guard let width = terminalWidth(of: stream) else { return text }
+    return text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
+      let indent: Substring = line.prefix(width / 2).prefix { $0 == " " }
+      return [Span(String(line[indent.endIndex...]))].wrapped(width: width - indent.count)
+        .map { String(indent) + $0.map(\.text).joined() }.joined(separator: "\n")
+    }.joined(separator: "\n")
   }
 
   /// Shortens an overlong line by replacing its middle with an ellipsis.

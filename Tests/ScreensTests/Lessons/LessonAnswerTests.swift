@@ -75,4 +75,23 @@ import Testing
     _ = driver.measurePlaybackSeconds { _ in false }
     #expect(driver.model.hasSolvedTask)
   }
+
+  @Test func `a list of sequence numbers can be chosen by its position or typed`() throws {
+    let question = Question(
+      "?", choices: ["seq 1, seq 2", "seq 1, seq 2, seq 3, seq 4, seq 5", "seq 5", "nothing"])
+    func answer(_ text: String) throws -> StudentAnswer {
+      try question.studentAnswer(parsing: text, in: Vocabulary())
+    }
+    #expect(question.listedChoices[2] == "3) seq 5")
+    for text in ["2", "1-5", "1 2 3 4 5", "seq 1 to 5", "{5, 1..4}"] {
+      #expect(try answer(text) == .choice(1), "\(text)")
+    }
+    #expect(
+      try ["1 and 2", "5", "seq 5", "nothing"].map(answer)
+        == [0, 2, 2, 3].map(StudentAnswer.choice))
+    #expect(try !Solution(correctChoices: [0, 1, 2, 3]).isCorrect(answer("1 2 3")))
+    for text in ["1-", "-1", "5-1", "1-99999999999", "all"] {
+      #expect(throws: LanguageError.self) { try answer(text) }
+    }
+  }
 }

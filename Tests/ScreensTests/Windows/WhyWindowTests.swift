@@ -127,6 +127,22 @@ import Testing
     driver.press(.character("2"), .character("y"), .up, .left, .left, .left, .right)
     driver.expect("R2 has prepared A at seq 1 in view 1")
   }
+
+  @Test(arguments: ["pbft", "vr", "paxos"])
+  func `the headings are whole words or abbreviations at every width`(name: String) throws {
+    var driver = try ScreenDriver("protocol=\(name)")
+    driver.type("y")
+    let phases = Milestone.all(in: driver.model.world.settings.protocol).map(\.name)
+    for columns in 44...70 {
+      let row = try #require(
+        driver.render(columns, 16).text.split(separator: "\n").first { $0.contains("R0 seq") })
+      let headings = row.split { " ┃".contains($0) }.dropFirst(2)
+      #expect(
+        headings.elementsEqual(phases) {
+          $0 == $1 || $0.last == "." && $1.hasPrefix($0.dropLast())
+        }, "\(row)")
+    }
+  }
 }
 
 @Suite struct `The replica state window` {

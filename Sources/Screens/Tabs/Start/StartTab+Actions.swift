@@ -135,6 +135,19 @@ extension StartTab {
     selectsOpenFile = false
   }
 
+  /// Selects the next listed demo of the same kind as the one at `path`, if there is one.
+  mutating func selectDemo(after path: String?, in scene: Scene) {
+    let (demos, rows): ([DemoFile], [StartTabRow]) = (scene.scenarioLibrary.demos, rows(in: scene))
+    hasSelectedNextDemo = true
+    guard let current = demos.firstIndex(where: { $0.path == path }),
+      let row = rows.lastIndex(of: .demo(current))
+    else { return }
+    selectedIndex =
+      rows[(row + 1)...].firstIndex {
+        if case .demo(let index) = $0 { demos[index].kind == demos[current].kind } else { false }
+      } ?? row
+  }
+
   /// The first row of the next or previous section, wrapping around at both ends.
   private func startOfSection(_ direction: Int, in scene: Scene) -> Int {
     var sectionStarts: [Int] = []

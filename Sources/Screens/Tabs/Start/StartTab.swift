@@ -7,6 +7,8 @@ struct StartTab: TabDefinition {
   var selectedIndex: Int = 0
   /// Whether the row of the open file is still to be selected.
   var selectsOpenFile: Bool = false
+  /// Whether the selection has moved on from the open demo, which the user has finished.
+  var hasSelectedNextDemo: Bool = false
   /// The settings for a new cluster; nil until the user changes a setting.
   var changedConfiguration: Configuration?
   private(set) var filter: SearchFilter = SearchFilter(acceptsSentences: true)
@@ -96,13 +98,17 @@ struct StartTab: TabDefinition {
 
   /// Selects the row of the open file once the tab is shown, because listing the rows reads the demos.
   mutating func selectOpenFile(_ context: inout ActionContext) {
-    selectsOpenFile = true
+    (selectsOpenFile, hasSelectedNextDemo) = (true, false)
     refresh(&context)
   }
 
   mutating func refresh(_ context: inout ActionContext) {
     if context.cursor.tab == .start, selectsOpenFile {
       select(demoAt: context.scene.scenarioLibrary.openFilePath, in: context.scene)
+    }
+    if context.cursor.tab == .start, !hasSelectedNextDemo, context.scene.lesson?.isFinished == true
+    {
+      selectDemo(after: context.scene.scenarioLibrary.openFilePath, in: context.scene)
     }
     if context.cursor.tab != .start, !filter.isEmpty {
       setSearchFilter(SearchFilter(), in: context.scene)

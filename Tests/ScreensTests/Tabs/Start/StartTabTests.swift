@@ -1,3 +1,5 @@
+import Scenarios
+import Language
 import Cells
 import PBFT
 @testable import Screens
@@ -265,6 +267,19 @@ import Testing
     #expect(driver.shows("is autosaved (pbftscope resume --list)"))
     driver.model.scenarioLibrary.isAutosaved = false
     #expect(driver.shows("is not autosaved. To keep it, type :save"))
+  }
+
+  @Test(arguments: [(" S", "normal"), ("  S", "crash"), (" SC S", "crash")])
+  func `the next lesson is selected once the open one has ended`(keys: String, name: String) throws
+  {
+    var driver = try ScreenDriver(
+      lesson: Lesson(Scenario(parsing: "stop \"a\"\ncrash R0\nstop \"b\"")))
+    driver.model.scenarioLibrary.demos = try ScreenDriver.onStartTab().model.scenarioLibrary.demos
+    driver.model.openFilePath = "demos/normal.pbft"
+    driver.type(keys)
+    #expect(driver.press(.enter) == .open("demos/\(name).pbft"))
+    driver.press(.up)
+    #expect(driver.press(.enter) == .open("demos/normal.pbft"))
   }
 }
 
