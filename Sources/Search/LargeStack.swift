@@ -13,17 +13,18 @@
 package func withLargeStack(_ body: () -> Void) {
   withoutActuallyEscaping(body) { body in
     withUnsafePointer(to: ThreadBody(run: body)) { pointer in
-      var attributes: pthread_attr_t = pthread_attr_t()
-      pthread_attr_init(&attributes)
-      defer { pthread_attr_destroy(&attributes) }
-      pthread_attr_setstacksize(&attributes, 8 << 20)
+      let attributes: UnsafeMutablePointer<pthread_attr_t> = .allocate(capacity: 1)
+      defer { attributes.deallocate() }
+      pthread_attr_init(attributes)
+      defer { pthread_attr_destroy(attributes) }
+      pthread_attr_setstacksize(attributes, 8 << 20)
       #if canImport(Darwin) || canImport(Musl)
         var thread: pthread_t?
       #else
         var thread: pthread_t = 0
       #endif
       let status: Int32 = pthread_create(
-        &thread, &attributes, { runThreadBody(at: $0) }, UnsafeMutableRawPointer(mutating: pointer))
+        &thread, attributes, { runThreadBody(at: $0) }, UnsafeMutableRawPointer(mutating: pointer))
       guard status == 0, let started = thread as pthread_t? else { return body() }
       pthread_join(started, nil)
     }
