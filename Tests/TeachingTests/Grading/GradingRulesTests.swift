@@ -139,7 +139,7 @@ extension Exercise {
   }
 
   @Test func `a worker thread has megabytes of stack`() {
-    func sum(to depth: Int) -> Int { depth == 0 ? 0 : depth + sum(to: depth - 1) }
+    @Sendable func sum(to depth: Int) -> Int { depth == 0 ? 0 : depth + sum(to: depth - 1) }
     #expect(
       [Int].concurrently(4) { _ in sum(to: 40_000) } == Array(repeating: 800_020_000, count: 4))
   }
