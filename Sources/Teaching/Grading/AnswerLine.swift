@@ -15,7 +15,8 @@ struct AnswerLine {
   private static let maxLabelLength: Int = 20
   private static let enclosingMarks: Set<Character> = Set("\"'`*“”„‘’«»「」")
   private static let remarkOpenings: [String] = [
-    " (", " - ", " – ", " — ", " -- ", "（", ". ", ", because ", " because ",
+    " (", " - ", " – ", " — ", " -- ", "（", ". ", ", because ", " because ", ", so ", " so ",
+    " -> ", " => ",
   ]
 
   /// Splits a line; a valid command stays whole.

@@ -196,7 +196,7 @@ struct AnswerReader {
 }
 
 extension Submission.WrittenLine {
-  fileprivate var skippedAsProse: AnswerReader.Reading {
+  var skippedAsProse: AnswerReader.Reading {
     skipped(because: "it looks like a name, a heading or a remark")
   }
 

@@ -4,6 +4,9 @@ internal import Simulation
 
 /// Grading of an answer by its plain commands, without any line that could be other text.
 extension Exercise {
+  /// Gives some lines another reading, and the others nil.
+  private typealias Variant = (Submission.WrittenLine) -> AnswerReader.Reading?
+
   /// The lines that let more time pass in plain mode than in a file.
   private static let plainModeActions: [String: Submission.Action] = [
     "run": .command(.run(.seconds(1))), "play": .command(.run(.seconds(1))),
@@ -22,11 +25,11 @@ extension Exercise {
     guard !commandLines.isEmpty else { return nil }
     let reader: AnswerReader = AnswerReader(commandLines)
 
-    func fullMarks(replacing actions: [String: Submission.Action]) -> Grade? {
+    func fullMarks(preferring variant: Variant) -> Grade? {
       var (run, warnings): (SubmissionRun, [LineWarning]) = (SubmissionRun(self), [])
       for line in lines.prefix(readings.count) where run.problem == nil {
         let choices: [AnswerReader.Reading] =
-          actions[line.text.trimmed].map { [AnswerReader.Reading(actions: [$0])] }
+          variant(line).map { [$0] }
           ?? reader.readings(of: line, in: run.history.world, searchesSentences: false)
         let reading: AnswerReader.Reading = choices.first(where: \.skipsLine) ?? choices[0]
         run.play(reading.actions.map { Submission.Line(number: line.number, action: $0) })
@@ -42,8 +45,21 @@ extension Exercise {
       return grade.hasFullMarks ? grade : nil
     }
 
-    if let grade = fullMarks(replacing: [:]) { return grade }
-    return lines.contains { Self.plainModeActions[$0.text.trimmed] != nil }
-      ? fullMarks(replacing: Self.plainModeActions) : nil
+    if let grade = fullMarks(preferring: { _ in nil }) { return grade }
+    let variants: [Variant] = [Self.readInPlainMode, Self.skipSentence]
+    for variant in variants where lines.contains(where: { variant($0) != nil }) {
+      if let grade = fullMarks(preferring: variant) { return grade }
+    }
+    return nil
+  }
+
+  private static func readInPlainMode(_ line: Submission.WrittenLine) -> AnswerReader.Reading? {
+    plainModeActions[line.text.trimmed].map { AnswerReader.Reading(actions: [$0]) }
+  }
+
+  /// Skips a sentence even if it is a valid wording of a command, as `Isolate R3.` is.
+  private static func skipSentence(_ line: Submission.WrittenLine) -> AnswerReader.Reading? {
+    let text: String = line.text.trimmed
+    return text.first?.isUppercase == true && text.hasSuffix(".") ? line.skippedAsProse : nil
   }
 }

@@ -197,6 +197,17 @@ import Testing
     #expect(grade.points == 0 && grade.review == nil && grade.commandCount == 1)
   }
 
+  @Test(arguments: [
+    ("01", "crash R3 -> three are left"), ("01", "crash R3 so that it never sees the request"),
+    ("10", "lose PRE-PREPARE R0>R1 -> R1 never votes\ncut R3>* so R0 and R2 have one vote only"),
+    ("10", "Isolate R3.\nlose PRE-PREPARE R0>R1\ncut R3>*"),
+  ])
+  func `a reason after a command or a plan before it costs no points`(name: String, text: String)
+    throws
+  {
+    #expect(try Self.exercise(name).grade(text).hasFullMarks)
+  }
+
   @Test func `a command after a semicolon sees the effect of the one before`() throws {
     let grade = try Self.exercise("23").grade(
       "crash R0; recover R0\ncrash R2; recover R2\ncut R3>*")
