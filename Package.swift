@@ -21,12 +21,15 @@ func flags(_ flags: String..., if condition: BuildSettingCondition? = nil) -> [S
 // Optimising takes most of the build time, so each module gets only the level that it needs. The
 // levels also apply to debug builds, because many tests are too slow without them.
 
+let coldInFastBuild: [SwiftSetting] = flags("-Onone", if: .when(traits: ["FastBuild"]))
+
 /// For the modules that handle every simulated message or every cell of a frame.
 let hot: [SwiftSetting] = common + flags("-O") + flags("-Osize", if: .when(traits: ["FastBuild"]))
 
 /// For the modules that compute every frame or write every line of a trace.
-let warm: [SwiftSetting] =
-  common + flags("-Osize") + flags("-Onone", if: .when(traits: ["FastBuild"]))
+///
+/// No other module gains by inlining their code, so the packaged build need not wait for it.
+let warm: [SwiftSetting] = common + flags("-Osize", "-disable-cmo") + coldInFastBuild
 
 /// For sentences, parsers, subcommands and tests.
 let cold: [SwiftSetting] = common + flags("-Onone")
@@ -94,7 +97,7 @@ let package = Package(
       name: "FileFormats", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
       swiftSettings: warm),
     .target(
-      name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot),
+      name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot + coldInFastBuild),
     .target(
       name: "Teaching",
       dependencies: [
