@@ -21,15 +21,14 @@ func flags(_ flags: String..., if condition: BuildSettingCondition? = nil) -> [S
 // Optimising takes most of the build time, so each module gets only the level that it needs. The
 // levels also apply to debug builds, because many tests are too slow without them.
 
-let coldInFastBuild: [SwiftSetting] = flags("-Onone", if: .when(traits: ["FastBuild"]))
-
 /// For the modules that handle every simulated message or every cell of a frame.
 let hot: [SwiftSetting] = common + flags("-O") + flags("-Osize", if: .when(traits: ["FastBuild"]))
 
 /// For the modules that compute every frame or write every line of a trace.
 ///
 /// No other module gains by inlining their code, so the packaged build need not wait for it.
-let warm: [SwiftSetting] = common + flags("-Osize", "-disable-cmo") + coldInFastBuild
+let warm: [SwiftSetting] =
+  common + flags("-Osize", "-disable-cmo") + flags("-Onone", if: .when(traits: ["FastBuild"]))
 
 /// For sentences, parsers, subcommands and tests.
 let cold: [SwiftSetting] = common + flags("-Onone")
@@ -53,7 +52,7 @@ let package = Package(
     .executable(name: "pbftscope", targets: ["pbftscope"]),
   ],
   traits: [
-    .trait(name: "FastBuild", description: "Optimises only the engine, as `make run` does."),
+    .trait(name: "FastBuild", description: "Leaves the screen unoptimised, as `make run` does."),
     .trait(name: "TestBuild", description: "Keeps assertions, and optimises the parsers."),
   ],
   dependencies: [
@@ -96,8 +95,7 @@ let package = Package(
     .target(
       name: "FileFormats", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
       swiftSettings: warm),
-    .target(
-      name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot + coldInFastBuild),
+    .target(name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot),
     .target(
       name: "Teaching",
       dependencies: [
