@@ -17,6 +17,14 @@ extension History {
   /// state.
   package var isCurrentStepHousekeeping: Bool { isHousekeeping(step, recentEvents[...]) }
 
+  /// Returns whether a move to the next significant step goes on past the current step.
+  package func skipsCurrentStep(startingAt start: (step: Int, time: Instant)) -> Bool {
+    isCurrentStepHousekeeping && stoppedAt == nil && recordedAction(after: step)?.isCommand != true
+      && step - start.step <= Self.eventSkippingLimit.events
+      && world.now < start.time + Self.eventSkippingLimit.time
+      && (step < end || world.nextEvent != nil)
+  }
+
   /// The events of a recent step that affected the protocol, or else of the last phase, view change or fault.
   package var lastSignificantEvents: [TraceEvent]? {
     // Recognising housekeeping is slow, so older steps are judged by their flags.

@@ -1,3 +1,4 @@
+internal import Scenarios
 internal import Language
 internal import PBFT
 internal import Simulation

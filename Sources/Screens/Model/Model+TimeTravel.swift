@@ -208,15 +208,13 @@ extension Model {
   /// Skipping ends early at a breakpoint or at a step that must be shown (see `mustStopSkipping`).
   /// `eventSkippingLimit` bounds the distance.
   mutating func advancePastRoutineEvents() -> [Instant] {
-    let deadline: Instant = world.now + History.eventSkippingLimit.time
+    let start: (step: Int, time: Instant) = (history.step, world.now)
     var eventTimes: [Instant] = []
     while advance() {
       eventTimes.append(world.now)
-      guard history.isCurrentStepHousekeeping, history.stoppedAt == nil,
-        !mustStopSkipping(history.step),
-        eventTimes.count <= History.eventSkippingLimit.events, world.now < deadline,
-        history.step < history.end || world.nextEvent != nil
-      else { break }
+      guard history.skipsCurrentStep(startingAt: start), !mustStopSkipping(history.step) else {
+        break
+      }
     }
     return eventTimes
   }

@@ -1,3 +1,4 @@
+internal import Scenarios
 internal import Evidence
 internal import Explanations
 internal import Search

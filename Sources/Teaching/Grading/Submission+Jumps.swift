@@ -1,3 +1,4 @@
+internal import Scenarios
 internal import Evidence
 internal import Language
 internal import PBFT
@@ -11,8 +12,7 @@ extension Submission {
     case outcome
     /// Goes to the next event that changes protocol state, as `forward` does in plain mode.
     case significantEvent
-    /// Goes back to before the last action.
-    case undo
+    case undo, redo
   }
 }
 
@@ -21,7 +21,7 @@ extension Submission.Jump {
 
   /// Returns whether a line is a command of plain mode that depends on its menu, its questions or its lesson.
   static func needsSession(_ line: String) -> Bool {
-    ["backward", "previous", "redo", "reset", "take-back"].contains(line)
+    ["backward", "previous", "reset", "take-back"].contains(line)
       || ["play-answer", "retract", "what-if"].contains(line.prefix { $0 != " " })
   }
 
@@ -32,6 +32,7 @@ extension Submission.Jump {
     case "phase": self = .navigation(.next(.phase))
     case "event": self = .navigation(.next(.event))
     case "undo": self = .undo
+    case "redo": self = .redo
     default: return nil
     }
   }
@@ -55,13 +56,14 @@ extension Submission.Jump {
     case .outcome: "outcome"
     case .significantEvent: "forward"
     case .undo: "undo"
+    case .redo: "redo"
     }
   }
 
   /// Returns the step that the jump leads to, and how long it then waits.
   ///
   /// The steps that are simulated to find it are subtracted from `budget`.
-  func destination(in history: History, undoingTo undoStep: Int, budget: inout Int)
+  func destination(in history: History, _ undoLog: UndoLog, budget: inout Int)
     throws(CommandError) -> (step: Int, wait: Duration?)
   {
     func spend(_ steps: Int) throws(CommandError) {
@@ -72,7 +74,8 @@ extension Submission.Jump {
     // A jump can replay the run so far.
     try spend(history.step)
     switch self {
-    case .undo: return (undoStep, nil)
+    case .undo: return (history.step - undoLog.stepsBack(in: history), nil)
+    case .redo: return (history.step + undoLog.stepsForward(in: history), nil)
     case .outcome:
       var trial: OutcomeTrial = OutcomeTrial(history, findsRemedies: false)
       while true {
@@ -91,9 +94,7 @@ extension Submission.Jump {
       repeat {
         try spend(1)
         try copy.advance()
-      } while copy.isCurrentStepHousekeeping && copy.world.nextEvent != nil
-        && copy.step - history.step <= History.eventSkippingLimit.events
-        && copy.world.now < history.world.now + History.eventSkippingLimit.time
+      } while copy.skipsCurrentStep(startingAt: (history.step, history.world.now))
     }
     return (copy.step, nil)
   }

@@ -108,6 +108,14 @@ extension Submission.Action {
 
   var isJump: Bool { if case .jump = self { true } else { false } }
 
+  /// Whether `undo` goes back over all steps of the action, as it does at the prompt.
+  var isUndoneWhole: Bool {
+    switch self {
+    case .command, .steps, .jump(.outcome), .jump(.navigation(.next)): true
+    case .jump: false
+    }
+  }
+
   /// Returns the actions of a line's commands; throws unless each is a simulation command or moves in time.
   static func actions(of commands: [PromptCommand]) throws(LanguageError) -> [Self] {
     try commands.map { command throws(LanguageError) in

@@ -16,8 +16,7 @@ struct SubmissionRun {
   private var commandsLeft: Int = Submission.maxCommands
   /// The steps that may still be simulated to find where jumps lead.
   private var jumpStepsLeft: Int = 2 * Exercise.maxSteps
-  /// The steps at which the actions so far began.
-  private var undoSteps: [Int] = []
+  private var undoLog: UndoLog = UndoLog()
   /// Whether `problem` is an impossible command, after which the prompt would accept others.
   private var isRefused: Bool = false
   private let initialAttempt: Attempt
@@ -36,10 +35,11 @@ struct SubmissionRun {
       if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
         return
       }
-      undoSteps = undoSteps.filter { $0 < history.step } + [history.step]
+      let start: Int = history.step
       problem = play(line.action).map {
         Grade.SubmissionError(line: line.number, text: $0)
       }
+      if line.action.isUndoneWhole { undoLog.record(from: start, in: history) }
     }
   }
 
@@ -89,7 +89,7 @@ struct SubmissionRun {
 
   private mutating func perform(_ jump: Submission.Jump) throws(CommandError) -> String? {
     let (step, wait): (Int, Duration?) = try jump.destination(
-      in: history, undoingTo: undoSteps.last { $0 < history.step } ?? -1, budget: &jumpStepsLeft)
+      in: history, undoLog, budget: &jumpStepsLeft)
     guard step < history.step else {
       return runStepByStep(ResumableOperation(.forward(step - history.step)), jump.text)
         ?? wait.flatMap { runStepByStep(ResumableOperation(.run($0)), jump.text) }

@@ -1,8 +1,8 @@
-internal import Simulation
+package import Simulation
 
 /// Records which simulation steps each recent command added, so that `undo` reverts a whole command
 /// such as `run 5s`.
-struct UndoLog: Sendable {
+package struct UndoLog: Sendable {
   private struct Entry {
     let startStep: Int
     let endStep: Int
@@ -14,10 +14,12 @@ struct UndoLog: Sendable {
 
   private static let maxEntries: Int = 200
 
+  package init() {}
+
   /// Records a command that ran from step `start` to the current step.
   ///
   /// A command that did not advance the simulation is ignored.
-  mutating func record(from start: Int, in history: History) {
+  package mutating func record(from start: Int, in history: History) {
     guard history.step > start else { return }
     if entries.count == Self.maxEntries { entries.removeFirst() }
     entries.append(
@@ -30,7 +32,7 @@ struct UndoLog: Sendable {
   ///
   /// If a recorded command ended at the current step, this is the command's step count. Otherwise
   /// the result is 1.
-  func stepsBack(in history: History) -> Int {
+  package func stepsBack(in history: History) -> Int {
     stepCount(in: history) { $0.endStep == history.step }
   }
 
@@ -38,12 +40,12 @@ struct UndoLog: Sendable {
   ///
   /// If a recorded command began at the current step, this is the command's step count. Otherwise
   /// the result is 1.
-  func stepsForward(in history: History) -> Int {
+  package func stepsForward(in history: History) -> Int {
     stepCount(in: history) { $0.startStep == history.step }
   }
 
   /// Returns the step before the user's command, or group of commands, that added `step`.
-  func start(ofCommandAt step: Int, in history: History) -> Int? {
+  package func start(ofCommandAt step: Int, in history: History) -> Int? {
     entry(in: history) {
       $0.startStep < step && step <= $0.endStep
         && history.recordedAction(after: $0.startStep)?.isCommand == true
