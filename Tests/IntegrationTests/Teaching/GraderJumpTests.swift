@@ -16,6 +16,7 @@ import Testing
   @Test(arguments: [
     "world n=4", "world n=16", "world auth=macs", "world protocol=vr", "world protocol=paxos",
     "world spare=1\nrequest admin members 0: +R4",
+    "world clients=10\nload 10ms\nrun 100ms\nload off\ncrash R0\ncut R3>R2",
   ])
   func `each line leads to the same step as in plain mode`(setUp: String) throws {
     let scratch = try ScratchDirectory()
@@ -25,7 +26,9 @@ import Testing
     )
     for seed in Seeds.shard(0, of: 1, seedCount: 3) {
       var random = SplitMix64(seed)
-      let lines = ["step 8"] + (0..<12).compactMap { _ in Self.lines.randomElement(using: &random) }
+      let lines =
+        ["step 8", "undo", "redo", "back", "undo"]
+        + (0..<12).compactMap { _ in Self.lines.randomElement(using: &random) }
       let input = try scratch.file("\n" + lines.map { "\($0)\nwhere\n" }.joined(), "input.txt")
       let output = try Program.run("\(file) --plain < \(input)").output
       let typed = output.matches(of: #/\nstep (\d+) of .*\n\d+ replicas/#).compactMap { Int($0.1) }
