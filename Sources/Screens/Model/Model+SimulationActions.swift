@@ -1,6 +1,6 @@
-internal import Scenarios
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// Handles the key presses that change the simulation.

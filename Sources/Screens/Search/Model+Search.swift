@@ -1,9 +1,9 @@
-internal import Scenarios
 internal import Evidence
 internal import Explanations
-internal import Search
 internal import Language
 package import PBFT
+internal import Scenarios
+internal import Search
 internal import Simulation
 
 /// Runs the commands `search` (find an attack), `needed` (find which faults matter), `retract`

@@ -1,8 +1,8 @@
-internal import Scenarios
 internal import Evidence
 internal import Language
 internal import PBFT
 internal import PromptLanguage
+internal import Scenarios
 internal import Simulation
 
 extension Submission {

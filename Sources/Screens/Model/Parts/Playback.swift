@@ -1,6 +1,6 @@
-internal import Scenarios
 internal import Language
 internal import PBFT
+internal import Scenarios
 
 /// The state of playback, stepping and scrubbing through the history.
 package struct Playback: Sendable {
