@@ -9,6 +9,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
   case third = "0.3"
   case fourth = "0.4"
   case fifth = "0.5"
+  case sixth = "0.6"
 
   /// Orders releases from the oldest to the newest.
   package static func < (lhs: Release, rhs: Release) -> Bool {
@@ -22,6 +23,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
     case .third: 2
     case .fourth: 3
     case .fifth: 4
+    case .sixth: 5
     }
   }
 
@@ -36,6 +38,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
     case .third: "93a83adb"
     case .fourth: "3de9497f"
     case .fifth: "c716de72"
+    case .sixth: "e3b8bcd9"
     }
   }
 }

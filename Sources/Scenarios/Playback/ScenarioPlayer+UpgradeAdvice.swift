@@ -21,8 +21,12 @@ extension ScenarioPlayer {
         .withReconnectRuleDisabled ?? uneditedScenario)
         .withCompatibilityMode(for: .first),
     ]
+    // A release with the current engine would fail in the same way.
+    let laterReleases: [Release] = Release.allCases.filter {
+      $0 > .first && $0.engineRevision != engineRevision
+    }
     let edits: [EditedScenario?] =
-      Release.allCases.filter { $0 > .first }.reversed().map(uneditedScenario.withCompatibilityMode)
+      laterReleases.reversed().map(uneditedScenario.withCompatibilityMode)
       + (scenario.configuration.settings.isSupportedByFirstRelease ? editsForOldestRelease : [])
     for case let edit? in edits {
       var player: ScenarioPlayer = ScenarioPlayer(
