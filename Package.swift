@@ -1,5 +1,6 @@
 // swift-tools-version: 6.2
 
+import Foundation
 import PackageDescription
 
 /// Compiler settings for every Swift target.
@@ -9,9 +10,16 @@ let common: [SwiftSetting] = [
   .enableUpcomingFeature("MemberImportVisibility"),
 ]
 
-/// Whether SwiftPM has fetched this package for another one, which must get no unsafe flags.
-let isDependency: Bool =
-  Context.packageDirectory.split(separator: "/").dropLast().last == "checkouts"
+/// Whether SwiftPM has fetched this package for another one.
+///
+/// That package's configuration then chooses the optimisation level, so that its debug builds are
+/// quick and can be debugged. SwiftPM keeps its state file beside the folder of its checkouts.
+let isDependency: Bool = {
+  let parent = URL(fileURLWithPath: Context.packageDirectory).deletingLastPathComponent()
+  let stateFile = parent.deletingLastPathComponent().appendingPathComponent("workspace-state.json")
+  return parent.lastPathComponent == "checkouts"
+    && FileManager.default.fileExists(atPath: stateFile.path)
+}()
 
 /// Compiler flags for one target; of several optimisation levels, the last one applies.
 func flags(_ flags: String..., if condition: BuildSettingCondition? = nil) -> [SwiftSetting] {
