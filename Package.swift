@@ -38,10 +38,13 @@ let hot: [SwiftSetting] = common + flags("-O") + flags("-Osize", if: .when(trait
 let warm: [SwiftSetting] =
   common + flags("-Osize", "-disable-cmo") + flags("-Onone", if: .when(traits: ["FastBuild"]))
 
+/// For the screens, which take longer to optimise than their tests gain by it.
+let coldInTests: [SwiftSetting] = warm + flags("-Onone", if: .when(traits: ["TestBuild"]))
+
 /// For sentences, parsers, subcommands and tests.
 let cold: [SwiftSetting] = common + flags("-Onone")
 
-/// For the parsers, which only the tests use enough to need optimisation.
+/// For the parsers, whose tests are slow without optimisation and overflow a thread's stack.
 let warmInTests: [SwiftSetting] = cold + flags("-Osize", if: .when(traits: ["TestBuild"]))
 
 /// Keeps `assert` and the bounds checks of unsafe buffers in the tests of an optimised module.
@@ -61,7 +64,9 @@ let package = Package(
   ],
   traits: [
     .trait(name: "FastBuild", description: "Leaves the screen unoptimised, as `make run` does."),
-    .trait(name: "TestBuild", description: "Keeps assertions, and optimises the parsers."),
+    .trait(
+      name: "TestBuild",
+      description: "Keeps assertions, and optimises the parsers instead of the screens."),
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2")
@@ -118,7 +123,7 @@ let package = Package(
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
         "Search", "AttackExplanations", "Teaching", "Cells",
       ],
-      swiftSettings: warm),
+      swiftSettings: coldInTests),
     .target(
       name: "RunExport",
       dependencies: [
@@ -222,7 +227,7 @@ let package = Package(
       name: "ProgramTests",
       dependencies: [
         "PBFT", "Simulation", "Language", "Scenarios", "Cells", "Screens", "Terminal",
-        "TmuxSupport", "pbftscope", argumentParser,
+        "SeedSupport", "TmuxSupport", "pbftscope", argumentParser,
       ],
       swiftSettings: cold),
     .testTarget(

@@ -172,7 +172,7 @@ extension CellBuffer {
   }
 
   @Test func `random drawing operations never split a character`() {
-    for seed in Seeds.shard(0, of: 1, seedCount: 200) {
+    for seed in Seeds.sweep(1...200) {
       var random = SeededRandom(seed)
       var buffer = CellBuffer(
         size: Size(columns: random.next(below: 14) + 1, rows: random.next(below: 3) + 1))

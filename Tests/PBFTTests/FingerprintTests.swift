@@ -27,7 +27,8 @@ import Testing
 
   @Test func `a string is fingerprinted by hashing first its length and then its bytes`() {
     for count in 0...40 {
-      let text = String((0..<count).map { Character(Unicode.Scalar(UInt8($0 * 7 % 96 + 32))) })
+      let bytes: [UInt8] = (0..<count).map { (index: Int) in UInt8(index * 7 % 96) + 32 }
+      let text = String(decoding: bytes, as: UTF8.self)
       var expected = Fingerprint()
       expected.combine(count)
       var word = UInt64(0)

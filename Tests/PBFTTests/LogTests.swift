@@ -14,7 +14,7 @@ import Testing
         : low + Int.random(in: -2...12, using: &random))
   }
 
-  @Test(arguments: 1...50 as ClosedRange<UInt64>)
+  @Test(arguments: Seeds.sweep(1...50))
   func `the log holds exactly the sequence numbers that were added and not garbage-collected`(
     _ seed: UInt64
   ) {

@@ -20,7 +20,7 @@ import Testing
   @Test func `a VoteSet holds the same votes as a plain array after random additions and removals`()
   {
     var (uniformCount, mixedCount) = (0, 0)
-    for seed in Seeds.shard(0, of: 1, seedCount: 300) {
+    for seed in Seeds.sweep(1...300) {
       var random = SplitMix64(seed)
       var (voteSet, expectedVotes) = (VoteSet(), [Vote]())
       for _ in 0..<30 {
@@ -53,7 +53,9 @@ import Testing
       }
     }
     if Seeds.fromEnvironment == nil {
-      #expect(uniformCount > 1_000 && mixedCount > 1_000, "\(uniformCount), \(mixedCount)")
+      #expect(
+        uniformCount > Sweep.threshold(1_000) && mixedCount > Sweep.threshold(1_000),
+        "\(uniformCount), \(mixedCount)")
     }
   }
 }

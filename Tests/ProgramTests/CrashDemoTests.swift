@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import PBFT
 import Screens
@@ -7,7 +8,7 @@ import TmuxSupport
 
 extension ProgramInTerminal {
   @Suite struct `Stepping through the primary-crash demo` {
-    @Test(arguments: [(80, 24), (100, 28), (160, 45)])
+    @Test(arguments: Sweep.sample([(80, 24), (100, 28), (160, 45)]))
     func `the replica panes match the simulation while stepping through the primary-crash demo`(
       columns: Int, rows: Int
     ) async throws {

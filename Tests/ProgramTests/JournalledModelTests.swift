@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Foundation
 import Language
@@ -10,7 +11,7 @@ import TmuxSupport
 
 /// Tests the autosave journal under random key presses, clicks and commands.
 @Suite struct `The autosave journal under random input` {
-  @Test(arguments: UInt64(1)...12)
+  @Test(arguments: Seeds.sweep(1...12))
   func `replaying the autosave journal restores the session exactly`(
     seed: UInt64
   ) throws {

@@ -1,26 +1,28 @@
+import SeedSupport
 import Foundation
 import Testing
 import TmuxSupport
 
 extension ProgramInTerminal {
   @Suite struct `Presenting a lesson in a terminal` {
-    /// Returns each lesson's name and number of stops (points where it waits), as reported by the
+    /// Returns the name and the number of stops of a sample of the lessons, as reported by the
     /// `demos` and `check` commands.
-    private static func lessons() throws -> [(name: String, stops: Int)] {
+    private static func lessons(round: Int) throws -> [(name: String, stops: Int)] {
       let program = "'\(builtProgramPath("pbftscope"))'"
       let names = try runShell("\(program) demos").output.split(separator: "\n")
         .compactMap { $0.split(separator: " ").first }.filter { !$0.contains("/") }
-      return try runShell("\(program) check \(names.joined(separator: " "))").output
+      let sample = Sweep.sample(names, round: round)
+      return try runShell("\(program) check \(sample.joined(separator: " "))").output
         .matches(of: #/demos\/(\S+)\.pbft: (\d+) stops/#)
         .map { (String($0.output.1), Int($0.output.2) ?? 0) }
     }
 
     @Test(arguments: ["Space", "PageDown"])
-    func `repeatedly pressing Space or Page Down plays each lesson to its end`(
+    func `repeatedly pressing Space or Page Down plays a lesson to its end`(
       key: String
     ) async throws {
-      let lessons = try Self.lessons()
-      #expect(lessons.count >= 21)
+      let lessons = try Self.lessons(round: key.count)
+      #expect(lessons.count > Sweep.threshold(20))
       let tmux = try Tmux()
       for (name, stopCount) in lessons {
         try tmux.runProgram("--no-journal \(name)")

@@ -1,3 +1,4 @@
+import SeedSupport
 import ArgumentParser
 import Cells
 import Foundation
@@ -29,7 +30,7 @@ import TmuxSupport
     try program.stopAndResume()
   }
 
-  @Test(arguments: UInt64(1)...8)
+  @Test(arguments: Seeds.sweep(1...8))
   func `after random questions, resume restores the screen's state and every note`(seed: UInt64)
     throws
   {

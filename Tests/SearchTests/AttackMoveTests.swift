@@ -1,3 +1,4 @@
+import SeedSupport
 import AttackExplanations
 import Explanations
 import Language
@@ -11,7 +12,7 @@ import Testing
   private static let request = "request alice put y 1;run 1s;"
 
   @Test(
-    arguments: forkRules,
+    arguments: Sweep.sample(forkRules),
     [
       request, String(repeating: request, count: 5),
       request + "fire R1 view-change;fire R2 view-change;run 1s",

@@ -7,14 +7,14 @@ import Testing
 @testable import Search
 
 @Suite struct `The automatic search for attacks on the protocol` {
-  @Test(arguments: forkRules)
+  @Test(arguments: Sweep.sample(forkRules, round: 1))
   func `the attack search finds an agreement violation when a safety rule is disabled`(
     rule: String
   )
     throws
   {
     let world = try playScenario("without=\(rule)").world
-    for seed: UInt64 in 1...5 {
+    for seed in Seeds.sweep(1...5) {
       let attack = try #require(world.search(seed: seed).attack, "seed \(seed)")
       #expect((1...6).contains(attack.attackerMoveCount))
       #expect(try world.replayAndVerify(attack) <= 1)
@@ -38,15 +38,16 @@ import Testing
     #expect(try world.replayAndVerify(attack) == byzantineCount)
   }
 
-  @Test(arguments: [
-    ("", ["request alice put x 1", "run until R1 prepared 1"]),
-    ("", ["load 300ms", "run 5s"]), ("without=active", ["load 20ms", "run 200ms"]),
-    ("", ["request alice put x 1", "crash R0", "run until R1 changing 1"]),
-    ("", ["partition R0 R1 | R2 R3", "request alice put x 1", "run 3s"]),
-    ("clients=1", ["request alice put x 1", "run 1s"]),
-    ("auth=macs primaries=random", ["request alice put x 1", "run 1s"]),
-    ("spare=1", ["request admin members 0: +R4", "run 5s"]),
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      ("", ["request alice put x 1", "run until R1 prepared 1"]),
+      ("", ["load 300ms", "run 5s"]), ("without=active", ["load 20ms", "run 200ms"]),
+      ("", ["request alice put x 1", "crash R0", "run until R1 changing 1"]),
+      ("", ["partition R0 R1 | R2 R3", "request alice put x 1", "run 3s"]),
+      ("clients=1", ["request alice put x 1", "run 1s"]),
+      ("auth=macs primaries=random", ["request alice put x 1", "run 1s"]),
+      ("spare=1", ["request admin members 0: +R4", "run 5s"]),
+    ]))
   func `the attack search can start in the middle of a run`(settings: String, lines: [String])
     throws
   {
@@ -63,9 +64,10 @@ import Testing
     throws
   {
     let world = try playScenario(settings).world
-    let search = try world.search("violated", plans: 1_000, seed: Seeds.fromEnvironment ?? 1)
+    let planCount = Sweep.count(1_000)
+    let search = try world.search("violated", plans: planCount, seed: Seeds.fromEnvironment ?? 1)
     #expect(search.attack?.commands.map(\.text) == nil)
-    #expect(search.planCount == 1_000 && search.stepCount > 20_000)
+    #expect(search.planCount == planCount && search.stepCount > Sweep.threshold(20_000))
   }
 
   @Test func `the attack search finds a reproducible attack after a membership change`() throws {

@@ -1,4 +1,3 @@
-import Foundation
 import Language
 import PBFT
 import Scenarios
@@ -10,18 +9,12 @@ import Testing
 @testable import pbftscope
 
 /// Tries every set of faults for up to four replicas, and a random set for five to seven.
-///
-/// `PBFT_CRASH_RUNS` sets the number of runs for each protocol.
 @Suite struct `Crash points` {
-  private static let runCount = ProcessInfo.processInfo.environment["PBFT_CRASH_RUNS"].flatMap {
-    Int($0)
-  }
-
   /// Returns the number of crash points tried.
   private func check(
-    _ protocol: ReplicationProtocol, seedCount: Int, _ coverage: CrashPointWalk.Coverage
+    _ protocol: ReplicationProtocol, seedCount: UInt64, _ coverage: CrashPointWalk.Coverage
   ) -> Int {
-    Seeds.shard(0, of: 1, seedCount: seedCount).reduce(0) { count, seed in
+    Seeds.sweep(1...seedCount).reduce(0) { count, seed in
       let setup = CrashPointSetup(seed: seed, of: `protocol`, mixed: `protocol` == .pbft)
       let outcome = CrashPointWalk.outcome(of: setup, trying: coverage)
       for problem in outcome.problemDescriptions { fail(problem, seed) }
@@ -31,15 +24,15 @@ import Testing
 
   @Test(arguments: ReplicationProtocol.allCases)
   func `the cluster keeps serving after a crash at every step`(protocol: ReplicationProtocol) {
-    let count = check(`protocol`, seedCount: Self.runCount ?? 3, .everyStep)
-    #expect(count > 300 || Seeds.fromEnvironment != nil)
-    if Self.runCount != nil { print("\(`protocol`.name): \(count) crash points") }
+    let count = check(`protocol`, seedCount: 3, .everyStep)
+    #expect(count > Sweep.threshold(300) || Seeds.fromEnvironment != nil)
+    if Sweep.isExtended { print("\(`protocol`.name): \(count) crash points") }
   }
 
   @Test(arguments: ReplicationProtocol.allCases)
   func `the cluster keeps serving after a crash at random steps`(protocol: ReplicationProtocol) {
     let count = check(`protocol`, seedCount: 300, .sample(4))
-    #expect(count > 800 || Seeds.fromEnvironment != nil)
+    #expect(count > Sweep.threshold(800) || Seeds.fromEnvironment != nil)
   }
 
   // Of two faulty replicas among six, at most one may be Byzantine.

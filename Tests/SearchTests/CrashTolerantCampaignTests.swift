@@ -1,3 +1,4 @@
+import SeedSupport
 import PBFT
 import Search
 import Simulation
@@ -11,25 +12,29 @@ import Testing
     replicationProtocol: ReplicationProtocol
   ) {
     var campaign = FuzzCampaign(of: replicationProtocol)
-    campaign.run(seeds: 1...400) { $0.failure != nil }
+    let seeds = Seeds.sweep(1...400)
+    campaign.run(seeds: seeds) { $0.failure != nil }
     let problems = campaign.failure?.problemDescriptions ?? []
     #expect(problems.isEmpty, "seed \(campaign.failure?.seed ?? 0): \(problems)")
-    #expect(campaign.statistics.runCount == 400 && campaign.statistics.violationCount == 0)
+    #expect(campaign.statistics.runCount == seeds.count && campaign.statistics.violationCount == 0)
     #expect(
-      campaign.statistics.livenessFailureCount == 0 && campaign.statistics.abandonedRunCount < 4)
+      campaign.statistics.livenessFailureCount == 0
+        && campaign.statistics.abandonedRunCount * 100 < seeds.count)
   }
 
   /// Tries up to 4,000 random runs for each disabled rule.
   ///
   /// The limit comes from experiments with a separate model of the two protocols, where 4,000 runs
   /// found every violation.
-  @Test(arguments: [
-    (Rule.recoveringSilent, ReplicationProtocol.vr), (.latestNormalView, .vr),
-    (.lastNormalOnNormal, .vr), (.transferKeepsLog, .vr), (.logInOrder, .vr),
-    (.startViewOnce, .vr), (.majority, .vr),
-    (.promiseTells, .paxos), (.highestBallotValue, .paxos), (.promiseKept, .paxos),
-    (.commitOwnBallot, .paxos), (.promiseDurable, .paxos), (.majority, .paxos),
-  ])
+  @Test(
+    arguments: Sweep.sample(
+      [
+        (Rule.recoveringSilent, ReplicationProtocol.vr), (.latestNormalView, .vr),
+        (.lastNormalOnNormal, .vr), (.transferKeepsLog, .vr), (.logInOrder, .vr),
+        (.startViewOnce, .vr), (.majority, .vr),
+        (.promiseTells, .paxos), (.highestBallotValue, .paxos), (.promiseKept, .paxos),
+        (.commitOwnBallot, .paxos), (.promiseDurable, .paxos), (.majority, .paxos),
+      ], round: 1))
   func `random runs detect a safety violation when a VR or Multi-Paxos safety rule is disabled`(
     rule: Rule, replicationProtocol: ReplicationProtocol
   ) throws {

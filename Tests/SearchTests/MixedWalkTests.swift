@@ -11,22 +11,20 @@ import Testing
 ///
 /// Each run enables a random combination of optional protocol features.
 @Suite struct `Random runs that combine optional protocol features` {
-  @Test(arguments: 0..<2)
-  func `random runs that combine optional protocol features stay safe and live`(
-    part: Int
-  ) {
+  @Test
+  func `random runs that combine optional protocol features stay safe and live`() {
     var reconfiguredClusters: [(settings: Settings, size: Int)] = []
     // Regression seeds in which a replica falls behind while it holds a conflicting proposal
     // (22_038) or a conflicting vote (5_021_215).
-    let laggingReplicaSeed: UInt64 = part == 0 ? 22_038 : 5_021_215
+    let laggingReplicaSeeds: [UInt64] = [22_038, 5_021_215]
     // Two more regression seeds:
     // - 44_464: a proposal arrives so late that the receiver considers its timestamp too old.
     // - 41_439: a batch is executed by only one correct replica.
-    let otherRegressionSeed: UInt64 = part == 0 ? 44_464 : 41_439
-    for seed in Seeds.shard(part, of: 2, seedCount: 300) + [
-      laggingReplicaSeed, otherRegressionSeed,
-    ] {
-      var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != laggingReplicaSeed)
+    let otherRegressionSeeds: [UInt64] = [44_464, 41_439]
+    for seed in Seeds.sweep(
+      1...300, atLeast: 60, keeping: laggingReplicaSeeds + otherRegressionSeeds)
+    {
+      var walk = RandomWalk(seed: seed, mixed: true, optimised: !laggingReplicaSeeds.contains(seed))
       walk.runToCompletion()
       for problem in walk.outcome.problemDescriptions { fail(problem, seed) }
       if walk.outcome.statistics.abandonedRunCount > 0 { fail("given up", seed) }
@@ -35,8 +33,8 @@ import Testing
       }
     }
     guard Seeds.fromEnvironment == nil else { return }
-    #expect(reconfiguredClusters.count { $1 < $0.cluster.replicaCount } > 10)
-    #expect(reconfiguredClusters.count { $1 > $0.cluster.replicaCount } > 10)
+    #expect(reconfiguredClusters.count { $1 < $0.cluster.replicaCount } > Sweep.threshold(20))
+    #expect(reconfiguredClusters.count { $1 > $0.cluster.replicaCount } > Sweep.threshold(20))
     #expect(
       reconfiguredClusters.map(\.settings).contains {
         $0.maxClockDifference != nil && $0.maxOutstanding > 1 && $0.batchSize > 1

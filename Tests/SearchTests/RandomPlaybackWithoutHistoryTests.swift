@@ -31,10 +31,10 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<4)
-  func `random scenarios give the same result with and without a stored history`(part: Int) {
+  @Test
+  func `random scenarios give the same result with and without a stored history`() {
     var runsWithoutHistory = 0
-    for seed in Seeds.shard(part, of: 4, seedCount: 120) {
+    for seed in Seeds.sweep(1...120) {
       var randomRun = RandomWalk(seed: seed)
       randomRun.runToCompletion()
       let scenario = randomRun.outcome.scenario

@@ -7,16 +7,12 @@ import Testing
 @testable import pbftscope
 
 @Suite struct `Random runs (§3, §4.5)` {
-  static let seedGroupCount = 8
-  static let seedCount = 1000
-
-  @Test(arguments: 0..<seedGroupCount)
-  func `random runs stay safe during faults and complete all requests once the network heals`(
-    part: Int
-  ) {
+  @Test
+  func `random runs stay safe during faults and complete all requests once the network heals`() {
     var executionCount = 0
     var enteredViewCount = 0
-    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
+    // Seed 1,628 has found a stall: the new primary lacked a VIEW-CHANGE of a correct replica.
+    for seed in Seeds.sweep(1...1_000, keeping: [1_628]) {
       var randomRun = RandomWalk(seed: seed, keepingTraceEvents: true)
       randomRun.runToCompletion()
       let outcome = randomRun.outcome

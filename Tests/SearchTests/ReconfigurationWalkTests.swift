@@ -8,13 +8,11 @@ import Testing
 
 /// Tests random runs in which replicas join and leave while faults are injected.
 @Suite struct `Random runs with reconfiguration` {
-  static let seedGroupCount = 4
-  static let seedCount = 400
-
-  @Test(arguments: 0..<seedGroupCount)
-  func `random runs with reconfiguration stay safe and complete all requests`(part: Int) {
+  @Test
+  func `random runs with reconfiguration stay safe and complete all requests`() {
     var reconfigurationCount = 0
-    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
+    // Seed 9,766 has found a stall: the replicas that had vouched for a state had left.
+    for seed in Seeds.sweep(1...400, keeping: [9_766]) {
       var randomWalk = RandomWalk(seed: seed, changingMembers: true)
       randomWalk.runToCompletion()
       for problem in randomWalk.outcome.problemDescriptions { fail(problem, seed) }
@@ -24,7 +22,7 @@ import Testing
     guard Seeds.fromEnvironment == nil else { return }
     // Require enough reconfigurations, or this test would only repeat the ordinary random runs.
     #expect(
-      reconfigurationCount > Self.seedCount / Self.seedGroupCount / 2,
+      reconfigurationCount > Sweep.threshold(200),
       "only \(reconfigurationCount) changes")
   }
 }

@@ -1,3 +1,4 @@
+import SeedSupport
 import PBFT
 import Search
 import Simulation
@@ -7,7 +8,7 @@ import Testing
   @Test func `real and simulated signatures give the same events and verification results`() {
     var sampleMessages: [Message.Kind: Message] = [:]
     var badSignatureCount = 0
-    for seed in UInt64(1)...16 {
+    for seed in Seeds.sweep(1...16, atLeast: 5) {
       var randomWalk = RandomWalk(seed: seed, changingMembers: true, keepingTraceEvents: true)
       randomWalk.injectFaults()
       var configuration = randomWalk.world.configuration
@@ -22,7 +23,7 @@ import Testing
         if message.keyEpoch ?? 0 == 0 { sampleMessages[message.kind] = message }
       }
     }
-    #expect(badSignatureCount > 20)
+    #expect(badSignatureCount > Sweep.threshold(20))
     #expect(Set(sampleMessages.keys) == Set(Message.Kind.all(in: .pbft)))
     for message in sampleMessages.values { checkVerification(of: message) }
   }

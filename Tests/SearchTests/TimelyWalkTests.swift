@@ -9,10 +9,10 @@ import Testing
 @testable import pbftscope
 
 @Suite struct `Random runs on timely links` {
-  @Test(arguments: 0..<2)
-  func `no correct replica times out on a correct primary`(part: Int) {
+  @Test
+  func `no correct replica times out on a correct primary`() {
     var totals = RandomWalkStatistics()
-    for seed in Seeds.shard(part, of: 2, seedCount: 800) {
+    for seed in Seeds.sweep(1...800) {
       let outcome = TimelyWalk.outcome(of: seed, mixed: true)
       for problem in outcome.problemDescriptions { fail(problem, seed) }
       totals.add(outcome.statistics)
@@ -22,7 +22,7 @@ import Testing
       Set(totals.rejections.map(\.rule)).isSuperset(of: [
         .withinWatermarks, .bufferBound, .sameEpoch, .keyCurrent, .clientWindow,
       ]))
-    #expect(totals.enteredViewCount > 100)
+    #expect(totals.enteredViewCount > Sweep.threshold(200))
   }
 
   @Test func `release 0.4 fails with every rule on, and the reduced scenario shows it`() throws {

@@ -10,20 +10,28 @@ public enum Seeds {
     UInt64($0)
   }
 
-  /// Splits the seeds `1...count` into `parts` shards for parallel tests, and returns shard number
-  /// `part`.
+  /// Returns the seeds of a sweep at the current scale.
   ///
-  /// If `PBFT_SEED` is set, shard 0 holds only that seed and the other shards are empty.
-  public static func shard(_ part: Int, of parts: Int, seedCount count: Int) -> [UInt64] {
-    if let fromEnvironment { return part == 0 ? [fromEnvironment] : [] }
-    return stride(from: part, to: count, by: parts).map { UInt64($0) + 1 }
+  /// - Parameters:
+  ///   - fullRange: The seeds of `make test-long`. Other scales begin with the same seed.
+  ///   - minimumCount: The number of seeds that the test needs to reach each of its cases.
+  ///   - keptSeeds: Seeds that run at every scale, because they have failed or reach a rare case.
+  /// - Returns: The scaled range and the kept seeds, or only `PBFT_SEED` if that is set.
+  public static func sweep(
+    _ fullRange: ClosedRange<UInt64>, atLeast minimumCount: Int = 1,
+    keeping keptSeeds: [UInt64] = []
+  ) -> [UInt64] {
+    if let fromEnvironment { return [fromEnvironment] }
+    let count: Int = Sweep.count(fullRange.count, atLeast: minimumCount)
+    let seeds: Range<UInt64> = fullRange.lowerBound..<fullRange.lowerBound + UInt64(count)
+    return seeds + keptSeeds.filter { !seeds.contains($0) }
   }
 }
 
 /// The failure of one random run.
 ///
 /// Its description names the seed, so that the run can be repeated with a command such as
-/// `PBFT_SEED=3 swift test`.
+/// `PBFT_SEED=3 make test`.
 public struct RunFailed: Error, CustomStringConvertible {
   public let description: String
 }

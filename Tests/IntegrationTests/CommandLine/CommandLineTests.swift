@@ -1,3 +1,4 @@
+import SeedSupport
 import Foundation
 import GoldenSupport
 import Testing
@@ -85,7 +86,7 @@ import TmuxSupport
     #expect(result.output.contains("pbftscope run demos/1-normal-case.pbft --plain"))
   }
 
-  @Test(arguments: try RepositoryFiles.demos())
+  @Test(arguments: try Sweep.sample(RepositoryFiles.demos(), round: 3))
   func `running a demo in two separate processes gives identical traces`(demo: String) throws {
     let scratch = try ScratchDirectory()
     let (firstPath, secondPath) = (

@@ -1,3 +1,4 @@
+import SeedSupport
 import FileFormats
 import Language
 import PBFT
@@ -53,10 +54,11 @@ import Testing
     #expect(try Program.run("run '\(scratch.path)/found.pbft'").status == 0)
   }
 
-  @Test(arguments: [
-    ("2-primary-crash", "committed"), ("4-equivocation", "proofs-in-view-change"),
-    ("9-checkpoints", "highest-view"),
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      ("2-primary-crash", "committed"), ("4-equivocation", "proofs-in-view-change"),
+      ("9-checkpoints", "highest-view"),
+    ]))
   func `an attack search finds an agreement violation after a safety check is disabled mid-run`(
     lesson: String, rule: String
   ) throws {

@@ -16,8 +16,7 @@ import Testing
     var text =
       "# If these change because the engine did, raise engineRevision.\nrevision \(engineRevision)\n"
     for demo in try RepositoryFiles.demos() {
-      var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: demo)))
-      try player.play()
+      let player = try DemoCache.finishedPlayer(demo)
       text += "\(StateHash(bits: player.history.eventHash(at: player.history.moment))) \(demo)\n"
     }
     try expectGolden(text, at: "Tests/IntegrationTests/Compatibility/engine-revision.txt")

@@ -50,7 +50,7 @@ import Testing
     return history
   }
 
-  @Test(arguments: 1...50 as ClosedRange<UInt64>)
+  @Test(arguments: Seeds.sweep(1...50))
   func `the custom test protocol survives message loss and restarts without a violation`(
     seed: UInt64
   ) throws {
@@ -172,7 +172,7 @@ import Testing
     }
   }
 
-  @Test(arguments: 1...60 as ClosedRange<UInt64>)
+  @Test(arguments: Seeds.sweep(1...60))
   func `the screen still draws after random key presses, clicks and commands`(seed: UInt64) throws {
     var random = SplitMix64(seed)
     func randomInt(below bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
@@ -186,7 +186,7 @@ import Testing
       "request alice append x b", "run 3s", "cut R0>*", "heal", "why R1 executed 1", "beside",
       "misbehave R2 false-votes", "twin R0 R1 | R2", "in vr crash R0", "back 3", "message #2",
     ]
-    for _ in 0..<300 {
+    for _ in 0..<Sweep.count(300, atLeast: 100) {
       let (columns, rows) = sizes[randomInt(below: sizes.count)]
       let size = Size(columns: columns, rows: rows)
       _ = model.update(.resize(size))

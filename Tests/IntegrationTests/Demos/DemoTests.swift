@@ -1,3 +1,4 @@
+import SeedSupport
 import FileFormats
 import Language
 import Scenarios
@@ -17,9 +18,8 @@ import Testing
 
   @Test(arguments: try RepositoryFiles.demos())
   func `each demo plays to its end and meets all its expectations`(demo: String) throws {
-    let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
-    var player = ScenarioPlayer(scenario)
-    try player.play()
+    let scenario = try DemoCache.scenario(demo)
+    let player = try DemoCache.finishedPlayer(demo)
     for outcome in player.outcomes where !outcome.passed {
       Issue.record("\(demo): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
@@ -33,7 +33,7 @@ import Testing
   func `each demo has a title, narration and at least four points where it waits for the user`(
     demo: String
   ) throws {
-    let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
+    let scenario = try DemoCache.scenario(demo)
     #expect(scenario.title != nil)
     var narrationCount = 0
     var lessonStopCount = 0
@@ -48,16 +48,20 @@ import Testing
 
   @Test(arguments: try RepositoryFiles.demos())
   func `each demo can be rewound to its start and replayed to the same state`(demo: String) throws {
-    let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
-    var player = ScenarioPlayer(scenario)
-    try player.play()
-    var history = player.history
+    let scenario = try DemoCache.scenario(demo)
+    var history = try DemoCache.finishedPlayer(demo).history
     let lastStep = history.step
     let lastStepTrace = Trace.lines(of: history.traceEvents(of: lastStep))
     let finalReplicas = history.world.replicas
     // Rewind in large jumps to save time, because a backward move may replay from the last
     // snapshot.
-    while history.back() { history.seek(max(history.step - 15, 0)) }
+    let steps = stride(from: lastStep, to: 0, by: -16)
+    for step in Sweep.sample(steps) {
+      history.seek(step)
+      let hasMoved = history.back()
+      #expect(hasMoved && history.step == step - 1)
+    }
+    history.seek(0)
     #expect(history.step == 0)
     #expect(history.world.replicas == World(scenario.configuration).replicas)
     history.seek(lastStep)
@@ -67,7 +71,7 @@ import Testing
 
   @Test(arguments: try RepositoryFiles.demos())
   func `each demo is unchanged by printing and reparsing`(demo: String) throws {
-    let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
+    let scenario = try DemoCache.scenario(demo)
     let reparsed = try Scenario(parsing: scenario.text)
     #expect(reparsed.statements == scenario.statements)
     #expect(reparsed.configuration == scenario.configuration)

@@ -14,7 +14,7 @@ import Testing
   static let tooManyFaultsDemoPath = "demos/rules/more-than-f.pbft"
 
   static func scenario(_ path: String) throws -> Scenario {
-    try Scenario(parsing: RepositoryFiles.text(of: path))
+    try DemoCache.scenario(path)
   }
 
   /// Returns the rule that a demo file is named after.

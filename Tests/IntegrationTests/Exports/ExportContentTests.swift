@@ -17,7 +17,7 @@ import Testing
 ///
 /// Separately, `make check-exports` validates exports with third-party tools for each format.
 @Suite struct `Exported runs` {
-  @Test(arguments: Seeds.shard(0, of: 1, seedCount: 12))
+  @Test(arguments: Seeds.sweep(1...12, atLeast: 2))
   func `the export of a random run draws an arrow to each recipient of each message`(seed: UInt64)
     throws
   {
@@ -51,7 +51,10 @@ import Testing
     }
   }
 
-  @Test(arguments: ["2-primary-crash", "13-falling-behind", "26-adding-a-replica", "35-why-macs"])
+  @Test(
+    arguments: Sweep.sample([
+      "2-primary-crash", "13-falling-behind", "26-adding-a-replica", "35-why-macs",
+    ]))
   func `the SVG, Mermaid, PlantUML and HTML exports show the same messages`(demo: String) throws {
     let run = try ExportedRun(demo: demo)
     for options in ["--to 150", "--to 150 --housekeeping", "--seq 2", "--view 0 --from 20 --to 90"]
@@ -121,10 +124,11 @@ import Testing
     #expect(try run.text(.markdown) == "```mermaid\n" + run.text(.mermaid) + "```\n")
   }
 
-  @Test(arguments: [
-    "5-what-if", "15-back-off", "27-removing-the-primary", "33-vr-and-paxos-diverge",
-    "37-a-stale-read",
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      "5-what-if", "15-back-off", "27-removing-the-primary", "33-vr-and-paxos-diverge",
+      "37-a-stale-read",
+    ]))
   func `an exported lesson stops at the same simulation steps as the original lesson`(
     demo: String
   ) throws {
@@ -152,9 +156,10 @@ import Testing
     #expect(try run.webPageContent("--branch main").branches == ["main"])
   }
 
-  @Test(arguments: [
-    "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      "2-primary-crash", "1-normal-case", "3-delayed-link", "4-equivocation", "9-checkpoints",
+    ]))
   func `an exported lesson's diagrams have the same titles as those on screen`(
     demo: String
   )
@@ -335,7 +340,7 @@ import Testing
     )
   }
 
-  @Test(arguments: ["n=4", "n=7", "protocol=vr", "protocol=paxos"])
+  @Test(arguments: Sweep.sample(["n=7", "n=4", "protocol=vr", "protocol=paxos"]))
   func `the web page exported from a 1,000-step run is smaller than 1 MB`(settings: String) throws {
     let run = try ExportedRun(scenario: "world \(settings) scheme=ideal\nload 300ms\nstep 999")
     #expect(try run.text(.html).utf8.count < 1_000_000)

@@ -1,3 +1,4 @@
+import SeedSupport
 import Search
 import Foundation
 import Language
@@ -82,10 +83,10 @@ import Testing
   @Test(arguments: ["--axis phases", "--axis time"])
   func `each is in its true order with the arrows on its replica's line`(options: String) throws {
     var separatedPairCount = 0
-    for seed: UInt64 in 1...40 {
+    for seed in Seeds.sweep(1...40) {
       separatedPairCount += try checkOrder(Self.randomRun(seed: seed), options)
     }
-    #expect(separatedPairCount >= 20)
+    #expect(separatedPairCount > Sweep.threshold(19))
   }
 
   @Test func `a restart after the client's result stands after the reply phase`() throws {

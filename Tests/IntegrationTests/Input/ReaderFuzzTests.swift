@@ -22,13 +22,15 @@ import Testing
 
   /// Passes randomly damaged copies of the samples to `read`, which returns whether it accepted the
   /// copy.
-  private func fuzz(_ samples: [String], count: Int, read: ([UInt8], UInt64) -> Bool) {
+  private func fuzz(
+    _ samples: [String], count: Int, atLeast minimumCount: Int = 1, read: ([UInt8], UInt64) -> Bool
+  ) {
     let samples = samples.map { Array($0.utf8) }
     let start = ContinuousClock.now
     let isSingleSeed = Seeds.fromEnvironment != nil && Self.fuzzingSeconds == nil
     var (triedCount, acceptedCount) = (0, 0)
     while Self.fuzzingSeconds.map({ start.duration(to: .now) < .seconds($0) })
-      ?? (triedCount < count)
+      ?? (triedCount < Sweep.count(count, atLeast: minimumCount))
     {
       let seed = (Seeds.fromEnvironment ?? 1) + UInt64(triedCount)
       triedCount += 1
@@ -142,7 +144,7 @@ import Testing
       "# for lectures\ntheme light\nascii on\nmotion off\nmouse off\npace x1/2\n",
       "key F6 step\nkey x drop\nkey ctrl-b stop back\nkey \"\\\"\" page-ladder\nkey * crash\n",
     ]
-    fuzz(samples, count: 300) { bytes, seed in
+    fuzz(samples, count: 300, atLeast: 90) { bytes, seed in
       guard let text = try? DecodedText(bytes).text else { return false }
       let errors = DisplayPreferences(parsing: text).parseErrors
       let validLineNumbers = 1...max(1, Array(TextLines(text)).count)

@@ -15,6 +15,8 @@ import TmuxSupport
     ([0x01...0x1f, 0x7f...0x9f, 0x2028...0x202e, 0x2066...0x2069] as [ClosedRange<UInt32>])
     .flatMap { $0 }.filter { $0 != 0x09 }.compactMap(Unicode.Scalar.init)
 
+  private static let unsafeScalarSet = Set(unsafeScalars)
+
   /// All the unsafe characters as one string.
   private static let unsafeText = String(String.UnicodeScalarView(unsafeScalars))
   /// The unsafe characters as `\u{…}` escapes of the scenario language, separated by the letter x.
@@ -35,7 +37,7 @@ import TmuxSupport
   }
 
   private static func unsafeCharacters(_ text: String) -> [Unicode.Scalar] {
-    text.unicodeScalars.filter { $0 != "\n" && unsafeScalars.contains($0) }
+    text.unicodeScalars.filter { $0 != "\n" && unsafeScalarSet.contains($0) }
   }
 
   /// Writes a scenario whose strings contain all the unsafe characters, and returns its path.

@@ -1,3 +1,4 @@
+import SeedSupport
 import FileFormats
 import Foundation
 import Language
@@ -11,11 +12,9 @@ import Testing
 @Suite struct `JSON traces` {
   typealias Line = [String: Any]
 
-  /// Plays a demo and returns the lines of its JSON trace.
+  /// Returns the lines of a demo's JSON trace.
   private func traceLines(of demo: String) throws -> [String] {
-    var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: demo)))
-    try player.play()
-    return Self.traceLines(of: player.history)
+    Self.traceLines(of: try DemoCache.finishedPlayer(demo).history)
   }
 
   /// Returns the lines of a history's JSON trace.
@@ -51,11 +50,11 @@ import Testing
     try RepositoryFiles.demos().filter { demo in
       let text = try RepositoryFiles.text(of: demo)
       return try !text.contains(" without=")
-        && Scenario(parsing: text).configuration.settings.protocol == .pbft
+        && DemoCache.scenario(demo).configuration.settings.protocol == .pbft
     }
   }
 
-  @Test(arguments: try demosOfPBFT())
+  @Test(arguments: try Sweep.sample(demosOfPBFT()))
   func `every "prepared" or "committed" event in a trace is preceded by a quorum of votes`(
     demo: String
   ) throws {
@@ -107,7 +106,7 @@ import Testing
     "\(type) \(voteCollector) \(line["view"] ?? "") \(line["sequence"] ?? "") \(line["digest"] ?? "")"
   }
 
-  @Test(arguments: try RepositoryFiles.demos())
+  @Test(arguments: try Sweep.sample(RepositoryFiles.demos(), round: 2))
   func `the trace is in time order, and every message is sent before it is received`(demo: String)
     throws
   {
@@ -143,7 +142,7 @@ import Testing
     #expect(header["seed"] as? String == "1")
   }
 
-  @Test(arguments: try RepositoryFiles.demos())
+  @Test(arguments: try Sweep.sample(RepositoryFiles.demos(), round: 1))
   func `the executable writes the same trace as the library`(demo: String) throws {
     let scratch = try ScratchDirectory()
     let file = try scratch.file("", "trace.jsonl")

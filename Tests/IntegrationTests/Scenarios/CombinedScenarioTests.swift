@@ -1,3 +1,4 @@
+import SeedSupport
 import Evidence
 import Explanations
 import Language
@@ -167,7 +168,7 @@ import TmuxSupport
   /// Copying the logs into each snapshot would exceed the memory limit.
   @Test(
     .enabled(if: HostSystem.isLinux, "needs Linux, where `ulimit -d` limits all allocations"),
-    arguments: ["vr", "paxos"])
+    arguments: Sweep.sample(["vr", "paxos"]))
   func `a 100-minute simulation of a crash-fault-tolerant protocol fits in 250 MB of memory`(
     name: String
   ) throws {

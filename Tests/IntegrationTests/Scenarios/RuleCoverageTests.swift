@@ -1,3 +1,4 @@
+import SeedSupport
 import Evidence
 import Explanations
 import Foundation
@@ -21,7 +22,7 @@ import Testing
   @Test
   func `a rule's results contain the fields that the rule declares, such as a vote count`() {
     var reportedValueKinds = ScenarioCorpus.combinedResults.ruleValueRecorder
-    for seed in UInt64(1)...60 {
+    for seed in Seeds.sweep(1...60) {
       var randomRun = RandomWalk(seed: seed, keepingTraceEvents: true)
       randomRun.runToCompletion()
       for traceEvent in randomRun.trial.traceEvents { reportedValueKinds.record(traceEvent) }

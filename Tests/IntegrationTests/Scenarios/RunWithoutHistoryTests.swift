@@ -1,3 +1,4 @@
+import SeedSupport
 import Language
 import PBFT
 import Scenarios
@@ -11,7 +12,7 @@ import Testing
   private static let scenarioFiles =
     try? ScenarioCorpus.files() + RepositoryFiles.disabledRuleDemos()
 
-  @Test(arguments: try #require(scenarioFiles), [false, true])
+  @Test(arguments: Sweep.sample(try #require(scenarioFiles)), [false, true])
   func `a scenario gives the same events and results whether or not past steps are stored`(
     file: String, enablesAllRules: Bool
   ) throws {

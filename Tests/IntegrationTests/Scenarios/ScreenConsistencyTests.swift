@@ -8,8 +8,7 @@ import Testing
 
 /// The displayed text must not contradict the cluster's state, whichever rule is disabled.
 @Suite struct `Consistency of displayed text with the cluster's state` {
-  static let shardCount = 4
-  /// The test checks one in every `samplingInterval` pairs of scenario and rule, because checking
+  /// The test checks at most one in every `samplingInterval` pairs of scenario and rule, because checking
   /// them all takes too long.
   ///
   /// `PBFT_SEED` selects other pairs; the seeds 0 to 15 together cover them all.
@@ -17,20 +16,19 @@ import Testing
   static let sampleOffset = Int(Seeds.fromEnvironment ?? 0)
 
   /// Runs each demo several times, disabling a different protocol rule each time.
-  @Test(arguments: 0..<shardCount)
-  func `displayed text matches the cluster's state even when a protocol rule is disabled`(
-    shard: Int
-  ) throws {
+  @Test
+  func `displayed text matches the cluster's state even when a protocol rule is disabled`() throws {
     var (formulaLineCount, timerLineCount) = (0, 0)
     var problems: [String] = []
     for (index, path) in (try RepositoryFiles.demos() + RepositoryFiles.disabledRuleDemos())
       .enumerated()
-    where index % Self.shardCount == shard {
-      let scenario = try Scenario(parsing: RepositoryFiles.text(of: path))
-      for rule in Rule.allCases
-      where (Int(rule.rawValue) + index + Self.sampleOffset) % Self.samplingInterval == 0
-        && rule.reasonCannotBeDisabled == nil
-      {
+    {
+      let scenario = try DemoCache.scenario(path)
+      let rules = Rule.allCases.filter {
+        (Int($0.rawValue) + index + Self.sampleOffset) % Self.samplingInterval == 0
+          && $0.reasonCannotBeDisabled == nil
+      }
+      for rule in Sweep.sample(rules, round: index) {
         var configuration = scenario.configuration
         configuration.scheme = .ideal
         configuration.settings.rulesOff.insert(rule)
@@ -59,7 +57,7 @@ import Testing
         }
       }
     }
-    #expect(formulaLineCount > 100 && timerLineCount > 100)
+    #expect(formulaLineCount > Sweep.threshold(400) && timerLineCount > Sweep.threshold(400))
     #expect(
       problems.isEmpty, "\(problems.count) wrong:\n\(problems.prefix(12).joined(separator: "\n"))")
   }

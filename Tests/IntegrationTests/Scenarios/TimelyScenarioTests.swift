@@ -1,3 +1,4 @@
+import SeedSupport
 import Evidence
 import Language
 import PBFT
@@ -21,8 +22,8 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.entryNames(in: folder))
-  func `each scenario passes with 20 seeds, and fails as release 0.4`(file: String) throws {
-    for seed: UInt64 in 1...20 {
+  func `each scenario passes with several seeds, and fails as release 0.4`(file: String) throws {
+    for seed in Seeds.sweep(1...20) {
       let player = try play(file, seed: seed)
       #expect(player.outcomes.compactMap(\.failure) == [], "seed \(seed)")
       #expect(player.history.world.violations.isEmpty, "seed \(seed)")

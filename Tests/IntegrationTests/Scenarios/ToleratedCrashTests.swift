@@ -1,3 +1,4 @@
+import SeedSupport
 import Evidence
 import Explanations
 import Language
@@ -28,11 +29,11 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.entryNames(in: folder))
-  func `each scenario passes with its own seed and 20 others, and fails as release 0.5`(
+  func `each scenario passes with its own seed and with others, and fails as release 0.5`(
     file: String
   ) throws {
     let scenario = try scenario(file)
-    for seed in [scenario.configuration.seed] + Array(101...120) {
+    for seed in Seeds.sweep(101...120, keeping: [scenario.configuration.seed]) {
       let player = try play(scenario, seed: seed)
       #expect(player.outcomes.compactMap(\.failure) == [], "seed \(seed)")
       #expect(player.history.world.violations.isEmpty, "seed \(seed)")
@@ -49,7 +50,8 @@ import Testing
       var commands = Array(scenario.commands[..<end])
       while case .crash? = commands.last { commands.removeLast() }
       let outcome = CrashPointWalk.outcome(
-        of: CrashPointSetup(scenario.configuration, commands: commands), trying: .sample(60))
+        of: CrashPointSetup(scenario.configuration, commands: commands),
+        trying: .sample(Sweep.count(60)))
       #expect(outcome.isSuccess, "\(file): \(outcome.livenessFailure ?? "violation")")
       #expect(outcome.statistics.crashPointCount > 0, "\(file)")
       scenarioCount += 1

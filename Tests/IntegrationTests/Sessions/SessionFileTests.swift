@@ -1,3 +1,4 @@
+import SeedSupport
 import Foundation
 import Language
 import PBFT
@@ -129,7 +130,7 @@ import Testing
     throws
   {
     let sessionBytes = Array((try Self.sessionLines().joined(separator: "\n") + "\n").utf8)
-    for seed in UInt64(1)...40 {
+    for seed in Seeds.sweep(1...40) {
       var random = SplitMix64(seed)
       var bytes = sessionBytes
       for _ in 0..<Int.random(in: 1...3, using: &random) {

@@ -23,7 +23,8 @@ enum RepositoryFiles {
     // Build the regex outside the loop, because compiling it takes longer than matching it.
     let pattern =
       #/\s*(?:@\w+ )?(?:public |internal |package |private |fileprivate )?(?:@\w+ )?import (?:struct |class |enum |func )?(\w+)/#
-    return try text(of: file).split(separator: "\n").compactMap { line in
+    return try text(of: file).split(separator: "\n").filter { $0.contains("import ") }.compactMap {
+      line in
       line.prefixMatch(of: pattern).map { String($0.output.1) }
     }
   }

@@ -57,7 +57,7 @@ enum ScenarioCorpus {
     _ file: String, enablingAllRules: Bool = false, into results: inout Results
   ) {
     do {
-      var scenario = try Scenario(parsing: RepositoryFiles.text(of: file))
+      var scenario = try DemoCache.scenario(file)
       // Real signatures would take most of the time, and do not change any result.
       scenario.configuration.scheme = .ideal
       var player = ScenarioPlayer(scenario, keepsRulesEnabled: enablingAllRules)
@@ -90,7 +90,7 @@ enum ScenarioCorpus {
 
   /// Replays a scenario, pausing regularly to record why requests have not completed yet.
   private static func sampleWaitReasons(_ file: String, into results: inout Results) {
-    guard var scenario = try? Scenario(parsing: RepositoryFiles.text(of: file)) else { return }
+    guard var scenario = try? DemoCache.scenario(file) else { return }
     scenario.configuration.scheme = .ideal
     var world = World(scenario.configuration)
     for command in scenario.commands {

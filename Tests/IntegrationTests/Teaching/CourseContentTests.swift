@@ -8,7 +8,7 @@ import Testing
   func `every lesson stop points at something, and names keys only in the terminal`(demo: String)
     throws
   {
-    let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
+    let scenario = try DemoCache.scenario(demo)
     for (index, settings) in scenario.displaySettingsByStop.prefix(scenario.lessonStopCount)
       .enumerated()
     {

@@ -17,7 +17,7 @@ import TmuxSupport
   /// Returns the lessons, sorted by the number that starts each name.
   private static func lessons() throws -> [(name: String, scenario: Scenario)] {
     try scenarioPaths(in: "demos").map { path in
-      (String(path.dropFirst(6).dropLast(5)), try Scenario(parsing: RepositoryFiles.text(of: path)))
+      (String(path.dropFirst(6).dropLast(5)), try DemoCache.scenario(path))
     }.sorted { lessonNumber($0.name) < lessonNumber($1.name) }
   }
 
@@ -48,7 +48,7 @@ import TmuxSupport
     throws
   {
     let exercises = try Self.scenarioPaths(in: "demos/exercises").map {
-      try Scenario(parsing: RepositoryFiles.text(of: $0))
+      try DemoCache.scenario($0)
     }
     let scenarios = try Self.lessons().map(\.scenario) + exercises
     for topic in CourseTopic.allCases {
@@ -74,6 +74,27 @@ import TmuxSupport
       """, at: "Sources/pbftscope/Manual.docc/Course.md")
   }
 
+  @Test func `the README of the demos lists the lessons in their order`() throws {
+    let rows = try Self.lessons().map { name, scenario in
+      let title = try #require(scenario.title)
+      let minutes = try #require(scenario.metadata.minutes)
+      return "| [\(name)](\(name).pbft) | \(title) | \(minutes) |\n"
+    }
+    try expectGolden(
+      """
+      <!-- Generated from the lessons by: UPDATE_GOLDEN=1 make test -->
+      # Demos
+
+      These files are built into the program. `pbftscope 2` opens lesson 2, and `pbftscope demos` lists all files by topic.
+      [exercises](exercises) has tasks to solve, and [rules](rules) shows what goes wrong without each protocol rule.
+      [Teaching and grading](../Sources/pbftscope/Manual.docc/Teaching-and-grading.md) explains how to present and write lessons.
+
+      | Lesson | Subject | Minutes |
+      |---|---|---|
+      \(rows.joined())
+      """, at: "demos/README.md")
+  }
+
   @Test func `the "check" command accepts every lesson and exercise`() throws {
     let result = try Program.run("check demos/*.pbft demos/exercises/*.pbft")
     #expect(result.status == 0 && !result.output.contains("warning"), "\(result.output)")
@@ -87,7 +108,7 @@ import TmuxSupport
     let paths = try Self.scenarioPaths(in: "demos/exercises")
     #expect(paths.count >= 20)
     for path in paths {
-      let exercise = try Exercise(Scenario(parsing: RepositoryFiles.text(of: path)))
+      let exercise = try Exercise(DemoCache.scenario(path))
       func grade(_ text: String) -> Grade {
         exercise.grade(Submission(path, parsing: text, in: exercise.history.world))
       }

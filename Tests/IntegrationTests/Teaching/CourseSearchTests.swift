@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Foundation
 import Language
@@ -6,7 +7,8 @@ import Simulation
 import Testing
 
 @Suite struct `Finding a lesson by its question` {
-  private static func lessons() throws -> [DemoFile] {
+  /// Shared, because each file parses its text only once.
+  private static let lessons = Result {
     try RepositoryFiles.demos().map { path in
       DemoFile(
         name: String(path.dropFirst(6).dropLast(5)), path: path, kind: .lesson,
@@ -17,7 +19,7 @@ import Testing
   @Test func `at least 26 of 30 learners' questions find a right lesson among the first three`()
     throws
   {
-    let lessons = try Self.lessons()
+    let lessons = try Self.lessons.get()
     let search = CourseSearch(lessons)
     let rows = try RepositoryFiles.text(of: "Tests/Readers/learner-questions.tsv").split(
       separator: "\n"
@@ -34,7 +36,7 @@ import Testing
 
   @Test func `each topic's question and each protocol term of the glossary finds a lesson`() throws
   {
-    let lessons = try Self.lessons()
+    let lessons = try Self.lessons.get()
     let search = CourseSearch(lessons)
     for topic in CourseTopic.allCases {
       #expect(
@@ -50,17 +52,18 @@ import Testing
     #expect(terms.filter { search.matches($0).isEmpty } == [])
   }
 
-  @Test(arguments: [
-    ("waterm", "9-checkpoints"), ("MAC", "35-why-macs"), ("3f+1", "6-why-3f-1"),
-    ("Why 3f + 1?", "6-why-3f-1"), ("HotStuff", "42-certificates-and-locks"),
-    ("lesson 15", "15-back-off"), ("what if", "5-what-if"), ("5-what-if", "5-what-if"),
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      ("waterm", "9-checkpoints"), ("MAC", "35-why-macs"), ("3f+1", "6-why-3f-1"),
+      ("Why 3f + 1?", "6-why-3f-1"), ("HotStuff", "42-certificates-and-locks"),
+      ("lesson 15", "15-back-off"), ("what if", "5-what-if"), ("5-what-if", "5-what-if"),
+    ]))
   func `the Start tab and the demos command put the same lesson first`(query: String, name: String)
     throws
   {
     #expect(try Program.run("demos '\(query)'").output.hasPrefix(name + " "))
     var model = Model(history: History(Configuration()))
-    model.scenarioLibrary.demos = try Self.lessons()
+    model.scenarioLibrary.demos = try Self.lessons.get()
     for character in "S" + query { _ = model.update(.key(.character(character))) }
     #expect(model.update(.key(.enter)) == .open("demos/\(name).pbft"))
   }
@@ -72,7 +75,7 @@ import Testing
 
   @Test func `the keys that the first start offers open the introduction`() throws {
     var model = Model(history: History(Configuration()))
-    model.scenarioLibrary.demos = try Self.lessons()
+    model.scenarioLibrary.demos = try Self.lessons.get()
     model.toggleTour()
     #expect(draw(model, Size(columns: 80, rows: 24)).text.contains("press S, then Enter"))
     _ = model.update(.key(.character("S")))

@@ -18,7 +18,7 @@ import Testing
   func `each student of a random class gets exactly one result, with the right points`(
     layout: String
   ) throws {
-    for seed in Seeds.shard(0, of: 1, seedCount: 4) {
+    for seed in Seeds.sweep(1...4) {
       let download = GeneratedClass(layout: layout, seed: seed)
       let (results, _, notes) = try grade(download.files)
       #expect(results == download.results.sorted(), "seed \(seed): \(notes)")

@@ -24,7 +24,7 @@ import Testing
     let (file, exercise) = try (
       scratch.file(source, "task.pbft"), Exercise(Scenario(parsing: source))
     )
-    for seed in Seeds.shard(0, of: 1, seedCount: 3) {
+    for seed in Seeds.sweep(1...3) {
       var random = SplitMix64(seed)
       let lines =
         ["step 8", "undo", "redo", "back", "undo"]

@@ -61,7 +61,7 @@ import Testing
         lines.map { String($0.prefix { $0 != " " }) }) == []
     )
     _ = initialModel.update(.resize(size))
-    for line in lines {
+    for line in Sweep.sample(lines, round: cluster.count) {
       var (model, output) = (initialModel, "")
       _ = model.handleLine(line) { output += $0 + " " }
       // Every command must print something, except `note` and `run`. A `run` prints nothing if no
@@ -99,7 +99,7 @@ import Testing
     #expect(performedCount > 100)
   }
 
-  @Test(arguments: clusterSetups)
+  @Test(arguments: Sweep.sample(clusterSetups))
   func `a lesson script containing a random statement either runs or gives a readable error`(
     cluster: String
   ) throws {
@@ -163,15 +163,15 @@ import Testing
     throws
   {
     let initialModel = try makeModelAndGenerator(cluster).0
-    let keys = Set(KeyTable.table.flatMap(\.keys)).subtracting([.escape])
-    for tab in Tab.allCases {
+    let keys = KeyTable.table.flatMap(\.keys).uniqued().filter { $0 != .escape }
+    for (tabIndex, tab) in Tab.allCases.enumerated() {
       var modelAfterTabSwitch = initialModel
       if modelAfterTabSwitch.tab != tab {
         _ = modelAfterTabSwitch.update(.key(.character(tab.shortcutKey)))
       }
       #expect(modelAfterTabSwitch.tab == tab || modelAfterTabSwitch.notice?.isError == true)
       let screenBefore = draw(modelAfterTabSwitch, size)
-      for key in keys {
+      for key in Sweep.sample(keys, round: tabIndex) {
         var model = modelAfterTabSwitch
         let response = model.update(.key(key))
         let hasChanged = draw(model, size) != screenBefore

@@ -1,3 +1,4 @@
+import SeedSupport
 import Language
 import PBFT
 import Scenarios
@@ -200,7 +201,7 @@ import Testing
     ]
     var random = SplitMix64(2)
     var parsedCount = 0
-    for _ in 0..<4_000 {
+    for _ in 0..<Sweep.count(4_000) {
       var text = ""
       for _ in 0..<Int.random(in: 0...12, using: &random) {
         text += words.randomElement(using: &random) ?? ""
@@ -224,6 +225,6 @@ import Testing
       }
       _ = try? Configuration(parsing: text, base: Configuration())
     }
-    #expect(parsedCount > 5)
+    #expect(parsedCount > Sweep.threshold(5))
   }
 }

@@ -1,3 +1,4 @@
+import SeedSupport
 import Language
 import PBFT
 import Simulation
@@ -10,7 +11,7 @@ private let validParticipantNames = Vocabulary(replicaCount: 13, clientCount: 12
   @Test(arguments: 0..<SyntaxGenerator.commandFormCount)
   func `every command is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 1)
-    for _ in 0..<200 {
+    for _ in 0..<Sweep.count(200) {
       let command = generator.command(form: form)
       let reparsed = try Command(parsing: command.text, in: validParticipantNames)
       #expect(reparsed == command, "\(command.text)")
@@ -20,7 +21,7 @@ private let validParticipantNames = Vocabulary(replicaCount: 13, clientCount: 12
 
   @Test func `every condition is unchanged by printing and reparsing`() throws {
     var generator = SyntaxGenerator(seed: 99)
-    for _ in 0..<2_000 {
+    for _ in 0..<Sweep.count(2_000) {
       let condition = generator.condition(depth: 4)
       #expect(
         try Condition(parsing: condition.text, in: validParticipantNames) == condition,

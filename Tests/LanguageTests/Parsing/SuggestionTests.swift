@@ -1,3 +1,4 @@
+import SeedSupport
 import Language
 import PBFT
 import Simulation
@@ -77,7 +78,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
   @Test func `a "did you mean" suggestion fixes the error in a mistyped command or condition`() {
     var generator = SyntaxGenerator(seed: 12)
     var suggestionCount = 0
-    for round in 0..<3_000 {
+    for round in 0..<Sweep.count(3_000) {
       let command = generator.command(form: round % SyntaxGenerator.commandFormCount)
       let line = damaged(command.text, &generator)
       if checkSuggestion(
@@ -97,13 +98,13 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
         suggestionCount += 1
       }
     }
-    #expect(suggestionCount > 1_000)
+    #expect(suggestionCount > Sweep.threshold(1_000))
   }
 
   @Test func `a "did you mean" suggestion fixes a typo in a history navigation command`() {
     var generator = SyntaxGenerator(seed: 13)
     var suggestionCount = 0
-    for round in 0..<2_000 {
+    for round in 0..<Sweep.count(2_000) {
       let navigationCommand = generator.historyCommand(
         form: round % SyntaxGenerator.historyCommandVariantCount)
       let line = damaged(navigationCommand.text, &generator)
@@ -115,7 +116,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
       }
       suggestionCount += (statementHasSuggestion ? 1 : 0) + (commandHasSuggestion ? 1 : 0)
     }
-    #expect(suggestionCount > 500)
+    #expect(suggestionCount > Sweep.threshold(500))
   }
 
   @Test(arguments: [

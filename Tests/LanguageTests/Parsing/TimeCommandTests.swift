@@ -1,3 +1,4 @@
+import SeedSupport
 import Language
 import PBFT
 import PromptLanguage
@@ -13,7 +14,7 @@ private let largeClusterVocabulary = Vocabulary(replicaCount: 13, clientCount: 1
     throws
   {
     var generator = SyntaxGenerator(seed: UInt64(form) + 500)
-    for _ in 0..<200 {
+    for _ in 0..<Sweep.count(200) {
       let command = generator.historyCommand(form: form)
       #expect(
         try TimeCommand.table.value(parsing: command.text, in: largeClusterVocabulary) == command,

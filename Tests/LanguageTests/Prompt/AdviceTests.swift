@@ -1,3 +1,4 @@
+import SeedSupport
 import PBFT
 import Simulation
 import Testing
@@ -95,7 +96,7 @@ import Testing
     let words = sampleCommands.flatMap { $0 }
     var generator = SyntaxGenerator(seed: 35)
     var rejectedCount = 0
-    for _ in 0..<100 {
+    for _ in 0..<Sweep.count(100) {
       var line = sampleCommands[generator.integer(below: sampleCommands.count)]
       line[generator.integer(below: line.count)] = words[generator.integer(below: words.count)]
       let text = line.joined(separator: " ")
@@ -111,7 +112,7 @@ import Testing
         }
       }
     }
-    #expect(rejectedCount > 30)
+    #expect(rejectedCount > Sweep.threshold(30))
   }
 }
 

@@ -1,3 +1,4 @@
+import SeedSupport
 import Language
 import PBFT
 import PromptLanguage
@@ -112,7 +113,7 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
     ]
     var random = SplitMix64(6)
     var completionCount = 0
-    for _ in 0..<2_000 {
+    for _ in 0..<Sweep.count(2_000) {
       var line = ""
       for _ in 0..<Int.random(in: 0...10, using: &random) {
         line += inputFragments.randomElement(using: &random) ?? ""
@@ -124,6 +125,6 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
           !completion.text.isEmpty && !completion.text.contains(where: \.isNewline), "\(line)")
       }
     }
-    #expect(completionCount > 1_000)
+    #expect(completionCount > Sweep.threshold(1_000))
   }
 }

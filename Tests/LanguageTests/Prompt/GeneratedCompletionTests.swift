@@ -1,3 +1,4 @@
+import SeedSupport
 import Foundation
 import Language
 import PBFT
@@ -7,6 +8,9 @@ import Testing
 
 /// Follows the completions from the empty line, and compares them with what the cluster accepts.
 private struct CompletionWalk {
+  /// Matches the errors that no later state of the cluster removes.
+  private let lastingError =
+    #/has no (?!outstanding|equivocation|VIEW-CHANGE from)|not available|sends no|only for|only with|needs |cannot be|to itself|list only|for only some|PBFT|MACs/#
   let world: World
   let context: CompletionContext
   /// Values for the places where any text is valid, so that none is offered.
@@ -77,9 +81,7 @@ private struct CompletionWalk {
       return rule.reasonCannotBeDisabled(in: world.settings.protocol) == nil
     default: break
     }
-    let lasting =
-      #/has no (?!outstanding|equivocation|VIEW-CHANGE from)|not available|sends no|only for|only with|needs |cannot be|to itself|list only|for only some|PBFT|MACs/#
-    return world.validationError(for: command)?.description.contains(lasting) != true
+    return world.validationError(for: command)?.description.contains(lastingError) != true
   }
 
   /// Whether the parser gets past the word.
@@ -163,11 +165,11 @@ private struct CompletionWalk {
       encoding: .utf8)
     let words = manual.matches(of: #/`([^`\n]+)`/#).flatMap { $0.1.split { " []|".contains($0) } }
       .filter { $0.wholeMatch(of: #/[a-z][a-z-]+/#) != nil }.map(String.init)
-    return Set(
-      words + FaultKind.allCases.map(\.keyword) + ClientFault.keywords + Alteration.keywords
-        + TimerName.allCases.map(\.keyword) + Invariant.allCases.map(\.name)
-        + Phase.allCases.map(\.name)
-    ).filter { $0.count > 1 }.sorted()
+    let lists: [[String]] = [
+      words, FaultKind.allCases.map(\.keyword), ClientFault.keywords, Alteration.keywords,
+      TimerName.allCases.map(\.keyword), Invariant.allCases.map(\.name), Phase.allCases.map(\.name),
+    ]
+    return Set(lists.joined()).filter { $0.count > 1 }.sorted()
   }
 
   @Test(arguments: clusters)
@@ -175,7 +177,7 @@ private struct CompletionWalk {
     let walk = try CompletionWalk(settings)
     let lines = walk.distinctLines()
     #expect(lines.count > 200)
-    for (line, offers) in lines {
+    for (line, offers) in Sweep.sample(lines, round: settings.count) {
       let deadEnds = offers.filter { !walk.leadsToCommand(walk.completing(line, with: $0)) }
       #expect(deadEnds == [], "after `\(line)`")
     }
@@ -187,7 +189,7 @@ private struct CompletionWalk {
     let keywords = try Self.keywords()
     #expect(keywords.count > 200)
     var seen = Set<[String]>()
-    for (line, offers) in walk.distinctLines()
+    for (line, offers) in Sweep.sample(walk.distinctLines(), round: settings.count)
     where (line.isEmpty || line.hasSuffix(" ")) && seen.insert(offers).inserted
       && !walk.leadsToCommand(line + "zzz ")
     {

@@ -1,3 +1,4 @@
+import SeedSupport
 import Language
 import Simulation
 import Testing
@@ -14,7 +15,7 @@ import Testing
   ])
   func `a list marker does not change the meaning of any wording`(marker: String) throws {
     let world = try clusterHistory().world
-    for (line, command) in Self.wordings {
+    for (line, command) in Sweep.sample(Self.wordings, round: marker.count) {
       #expect((try? canonicalCommands(marker + line, in: world)) == command, "\(line)")
     }
   }

@@ -1,3 +1,4 @@
+import SeedSupport
 import Language
 import PBFT
 import Scenarios
@@ -10,7 +11,7 @@ import Testing
   @Test(arguments: 0..<SyntaxGenerator.lessonStatementKindCount)
   func `every lesson statement is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 400)
-    for _ in 0..<200 {
+    for _ in 0..<Sweep.count(200) {
       let line = Scenario.Statement.lesson(generator.lessonLine(form: form))
       #expect(
         try Scenario.Statement(parsing: line.text, in: Self.largeClusterVocabulary) == line,

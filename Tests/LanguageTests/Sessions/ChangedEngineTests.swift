@@ -88,10 +88,8 @@ import Testing
       session.history.world.stateHash != history.world.stateHash && session.report.lines == [])
   }
 
-  @Test(arguments: 0..<4)
-  func `a replay that differs from the saved run still keeps the user's commands and notes`(
-    shard: Int
-  )
+  @Test
+  func `a replay that differs from the saved run still keeps the user's commands and notes`()
     throws
   {
     func commands(_ history: History) -> [[Command]] {
@@ -105,7 +103,7 @@ import Testing
       }
     }
     var divergedReplayCount = 0
-    for seed in Seeds.shard(shard, of: 4, seedCount: 60) {
+    for seed in Seeds.sweep(1...60) {
       var user = try RandomUser(seed: seed)
       for _ in 0..<80 { user.performRandomAction() }
       let savedHistory = user.history
@@ -134,7 +132,7 @@ import Testing
         "PBFT_SEED=\(seed)")
       if !session.report.matchesSavedRun { divergedReplayCount += 1 }
     }
-    #expect(divergedReplayCount > 5 || Seeds.fromEnvironment != nil)
+    #expect(divergedReplayCount > Sweep.threshold(20) || Seeds.fromEnvironment != nil)
   }
 
   @Test

@@ -7,14 +7,12 @@ import Testing
 /// A long operation runs a few steps at a time, which must give the same result as running it all
 /// at once.
 @Suite struct `Running long operations a few steps at a time` {
-  @Test(arguments: 0..<4)
-  func `running commands a few steps at a time gives the same result as running them in one go`(
-    shard: Int
-  )
+  @Test
+  func `running commands a few steps at a time gives the same result as running them in one go`()
     throws
   {
     var pauseCount = 0
-    for seed in Seeds.shard(shard, of: 4, seedCount: 16) {
+    for seed in Seeds.sweep(1...16) {
       var (allAtOnceUser, incrementalUser) = (
         try RandomUser(seed: seed + 3_000), try RandomUser(seed: seed + 3_000)
       )
@@ -38,17 +36,15 @@ import Testing
         allAtOnceUser.history.stoppedAt == incrementalUser.history.stoppedAt, "PBFT_SEED=\(seed)")
       pauseCount += incrementalUser.incrementalRunner?.pauseCount ?? 0
     }
-    #expect(pauseCount > 50 || Seeds.fromEnvironment != nil)
+    #expect(pauseCount > Sweep.threshold(200) || Seeds.fromEnvironment != nil)
   }
 
-  @Test(arguments: 0..<4)
-  func `a history can be saved and loaded after a command is interrupted at a random step`(
-    shard: Int
-  )
+  @Test
+  func `a history can be saved and loaded after a command is interrupted at a random step`()
     throws
   {
     var interruptionCount = 0
-    for seed in Seeds.shard(shard, of: 4, seedCount: 16) {
+    for seed in Seeds.sweep(1...16) {
       var user = try RandomUser(seed: seed + 4_000)
       user.incrementalRunner = RandomIncrementalRunner(seed: seed, stopsOneIn: 3)
       for _ in 0..<80 { user.performRandomAction() }
@@ -64,7 +60,7 @@ import Testing
       }
       interruptionCount += user.incrementalRunner?.interruptionCount ?? 0
     }
-    #expect(interruptionCount > 3 || Seeds.fromEnvironment != nil)
+    #expect(interruptionCount > Sweep.threshold(12) || Seeds.fromEnvironment != nil)
   }
 
   @Test
@@ -102,13 +98,11 @@ import Testing
     #expect(history.world == worldBeforeSearch && history.end == worldBeforeSearch.step)
   }
 
-  @Test(arguments: 0..<4)
-  func `a saved session gives the same result whether it is loaded incrementally or in one go`(
-    shard: Int
-  )
+  @Test
+  func `a saved session gives the same result whether it is loaded incrementally or in one go`()
     throws
   {
-    for seed in Seeds.shard(shard, of: 4, seedCount: 16) {
+    for seed in Seeds.sweep(1...16) {
       var user = try RandomUser(seed: seed + 5_000)
       for _ in 0..<60 { user.performRandomAction() }
       var text = SessionWriter.fileContents(

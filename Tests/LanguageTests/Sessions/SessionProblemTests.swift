@@ -182,11 +182,11 @@ import Testing
     #expect(ignoredLineCount > 100)
   }
 
-  @Test(arguments: 0..<4)
-  func `a randomly edited session file still loads, at least in part`(part: Int)
+  @Test
+  func `a randomly edited session file still loads, at least in part`()
     throws
   {
-    for seed in Seeds.shard(part, of: 4, seedCount: 16) {
+    for seed in Seeds.sweep(1...16) {
       var user = try RandomUser(seed: seed + 2_000)
       for _ in 0..<40 { user.performRandomAction() }
       let text = SessionWriter.fileContents(

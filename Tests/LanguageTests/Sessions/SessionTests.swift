@@ -6,10 +6,10 @@ import Simulation
 import Testing
 
 @Suite struct `Saving and loading sessions` {
-  @Test(arguments: 0..<4)
-  func `saving and loading a session restores the same history`(part: Int) throws {
+  @Test
+  func `saving and loading a session restores the same history`() throws {
     var branchCount = 0
-    let seeds = Seeds.shard(part, of: 4, seedCount: 16)
+    let seeds = Seeds.sweep(1...16)
     for seed in seeds {
       var user = try RandomUser(seed: seed)
       for _ in 0..<80 { user.performRandomAction() }
@@ -49,9 +49,9 @@ import Testing
     #expect(branchCount > seeds.count || seeds.count < 2)
   }
 
-  @Test(arguments: 0..<4)
-  func `a session written incrementally loads as the same history`(part: Int) throws {
-    for seed in Seeds.shard(part, of: 4, seedCount: 16) {
+  @Test
+  func `a session written incrementally loads as the same history`() throws {
+    for seed in Seeds.sweep(1...16) {
       var user = try RandomUser(seed: seed + 1_000)
       var writer = SessionWriter()
       var text = writer.fileHeader(user.scenario, program: "0.1")

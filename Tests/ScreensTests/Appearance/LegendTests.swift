@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import PBFT
 import Simulation
@@ -35,10 +36,11 @@ import Testing
     let explainedSymbols = Self.legendSymbols(driver.model)
     for size in [Size(columns: 64, rows: 20), Size(columns: 160, rows: 45)] {
       _ = driver.model.update(.resize(size))
-      for tab in Tab.allCases {
-        for keys: [Key] in [
+      for (tabIndex, tab) in Tab.allCases.enumerated() {
+        let keySequences: [[Key]] = [
           [], [.character("z")], [.character("+")], [.character("/")], [.up, .up],
-        ] {
+        ]
+        for keys in Sweep.sample(keySequences, round: index + tabIndex) {
           var tabDriver = driver
           tabDriver.press(.character(tab.shortcutKey))
           for key in keys { tabDriver.press(key) }

@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import GoldenSupport
 import Language
@@ -95,7 +96,7 @@ import Testing
     #expect(driver.model.world.holds(.violated(.clientAgrees)))
   }
 
-  @Test(arguments: ["committed", "highest-view", "new-view-quorum"])
+  @Test(arguments: Sweep.sample(["committed", "highest-view", "new-view-quorum"]))
   func `the result of a search leads to the step at which the rule matters, on both branches`(
     rule: String
   ) throws {

@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Language
 import PBFT
@@ -23,7 +24,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
     return screens
   }
 
-  @Test(arguments: Demo.allCases)
+  @Test(arguments: Sweep.sample(Demo.allCases))
   func `the screen is the same whether a step is reached by advancing, rewinding or jumping`(
     _ demo: Demo
   ) throws {
@@ -63,7 +64,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
 
   @Test
   func `returning to a step in a lesson highlights the same log lines as the first visit`() throws {
-    for demo in Demo.allCases {
+    for demo in Sweep.sample(Demo.allCases, round: 1) {
       // Real signatures are computed only on the first visit to a step, which must not affect the
       // highlighting. Avoid `ScreenDriver`, because it turns real signatures off.
       let lesson = try demo.lesson
@@ -73,7 +74,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
         _ = model.update(.key(.character(" ")))
         firstVisits.append((model.history.step, Self.highlightedLogLines(model)))
       }
-      for (step, expectedLines) in firstVisits {
+      for (step, expectedLines) in Sweep.sample(firstVisits, round: 9) {
         _ = model.update(.key(.home))
         while model.history.step < step { _ = model.update(.key(.step)) }
         #expect(Self.highlightedLogLines(model) == expectedLines, "\(demo) step \(step)")
@@ -81,7 +82,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
     }
   }
 
-  @Test(arguments: 1...8)
+  @Test(arguments: Seeds.sweep(1...8))
   func `after random key presses, the cached highlighting matches a fresh computation`(
     _ seed: UInt64
   )
@@ -108,7 +109,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       "seed \(seed): \(maxBranchCount) branches, \(highlightedCount) marked")
   }
 
-  @Test(arguments: Demo.allCases)
+  @Test(arguments: Sweep.sample(Demo.allCases, round: 2))
   func `a replica's log highlights nothing if the last step did not involve that replica`(
     _ demo: Demo
   ) throws {

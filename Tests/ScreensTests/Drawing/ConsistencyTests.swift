@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Evidence
 import PBFT
@@ -88,7 +89,8 @@ import Testing
       KeyTable.table.filter { $0.group == .playback }.flatMap(\.keys) + [
         .up, .down, .character("j"), .enter, .backTab,
       ]
-    for key in KeyTable.table.flatMap(\.keys) where !exemptKeys.contains(key) {
+    let keys = KeyTable.table.flatMap(\.keys).filter { !exemptKeys.contains($0) }
+    for key in Sweep.sample(keys, round: index) {
       var driver = baselineDriver
       let effect = driver.press(key)
       let model = driver.model

@@ -54,7 +54,7 @@ import Testing
     var randomSource = SeededRandom(seed: UInt64(replicaCount))
     var driver = try ScreenDriver(replicas: replicaCount)
     var faultCombinationsSeen: Set<[Bool]> = []
-    for round in 0..<60 {
+    for round in 0..<Sweep.count(60, atLeast: 16) {
       driver.command(Self.randomFaultCommand(&randomSource, replicaCount))
       // A rejected command leaves the prompt open, so close it.
       if driver.model.overlay != nil { driver.press(.escape) }
@@ -96,7 +96,7 @@ import Testing
         }
       }
     }
-    #expect(faultCombinationsSeen.count >= 3)
+    #expect(faultCombinationsSeen.count > max(Sweep.threshold(2), 1))
   }
 
   @Test(arguments: [4, 7])
@@ -105,7 +105,7 @@ import Testing
     var randomSource = SeededRandom(seed: UInt64(90 + replicaCount))
     var driver = try ScreenDriver(replicas: replicaCount)
     var partitionCount = 0
-    for round in 0..<400 {
+    for round in 0..<Sweep.count(400) {
       driver.command(Self.randomFaultCommand(&randomSource, replicaCount))
       // A rejected command leaves the prompt open, so close it.
       if driver.model.overlay != nil { driver.press(.escape) }
@@ -147,7 +147,7 @@ import Testing
         linksInSummary.filter(involvesReplica) == faultyLinks.filter(involvesReplica),
         "round \(round): \(network.faultDescriptions)")
     }
-    #expect(partitionCount > 10)
+    #expect(partitionCount > Sweep.threshold(10))
   }
 
   @Test(arguments: [4, 7, 13])
@@ -155,7 +155,10 @@ import Testing
     _ replicaCount: Int
   ) throws {
     var partitionLabels: Set<String> = []
-    for replicaIndex in 0..<min(replicaCount, 10) {
+    let replicaIndices = 0..<min(replicaCount, 10)
+    for replicaIndex in replicaCount == 4
+      ? Array(replicaIndices) : Sweep.sample(replicaIndices, round: 5)
+    {
       for word in ["partition", "partition 2"] {
         var driver = try ScreenDriver(replicas: replicaCount)
         driver.press(.character(Character("\(replicaIndex)")), .character("b"))

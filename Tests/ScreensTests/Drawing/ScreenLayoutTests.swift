@@ -15,11 +15,12 @@ import Testing
       _ replicaCount: Int
     ) throws
   {
-    for round in 0..<4 {
+    for round in 0..<Sweep.count(4) {
       var randomSource = SeededRandom(seed: UInt64(replicaCount * 100 + round))
       var driver = try RandomScreens.makeDriver(replicas: replicaCount, &randomSource)
-      for tab in Tab.allCases {
-        for window in RandomScreens.windowOpeningKeys {
+      for (tabIndex, tab) in Tab.allCases.enumerated() {
+        for window in Sweep.sample(RandomScreens.windowOpeningKeys, round: replicaCount + tabIndex)
+        {
           driver.model = RandomScreens.randomisedModel(driver.model, tab, window, &randomSource)
           for _ in 0..<2 {
             let size = Size(
@@ -39,12 +40,13 @@ import Testing
   func `every tab has a valid layout during reconfiguration`(_ replicaCount: Int, _ spareCount: Int)
     throws
   {
-    for round in 0..<3 {
+    for round in 0..<Sweep.count(3) {
       var randomSource = SeededRandom(seed: UInt64(replicaCount * 100 + spareCount * 10 + round))
       var driver = try RandomScreens.makeDriver(
         replicas: replicaCount, spare: spareCount, &randomSource)
-      for tab in Tab.allCases {
-        for window in RandomScreens.windowOpeningKeys {
+      for (tabIndex, tab) in Tab.allCases.enumerated() {
+        for window in Sweep.sample(RandomScreens.windowOpeningKeys, round: replicaCount + tabIndex)
+        {
           let replicaIndex = randomSource.integer(below: min(replicaCount + spareCount, 10))
           driver.press(.character(Character("\(replicaIndex)")))
           driver.model = RandomScreens.randomisedModel(driver.model, tab, window, &randomSource)
@@ -68,7 +70,7 @@ import Testing
       return RandomScreens.randomisedModel(driver.model, tab, [], &randomSource)
     }
     let tabIndex = Tab.allCases.firstIndex(of: tab) ?? 0
-    for columns in 1...120 {
+    for columns in Sweep.sample(1...120, round: tabIndex) {
       // Each tab is tested at a fifth of the sizes. Together, the tabs cover every size.
       for rows in 1...50 where (columns + 2 * rows + tabIndex) % 5 == 0 {
         let modelIndex = (columns + rows) % models.count
@@ -89,7 +91,7 @@ import Testing
 
   @Test(arguments: [(200, 60), (300, 100), (60, 18), (60, 100), (300, 18)])
   func `every tab has a valid layout at extreme screen sizes`(_ columns: Int, _ rows: Int) throws {
-    for replicaCount in [4, 10, 13] {
+    for replicaCount in Sweep.sample([4, 10, 13], round: (columns + rows) / 2) {
       var randomSource = SeededRandom(seed: UInt64(replicaCount))
       let driver = try RandomScreens.makeDriver(replicas: replicaCount, &randomSource)
       for tab in Tab.allCases {

@@ -14,7 +14,7 @@ import Testing
     "", "K=2 L=4", "n=5", "n=7", "n=16", "spare=1 K=2 L=4", "protocol=vr", "protocol=paxos n=5",
   ]
 
-  /// Runs 80 random commands, such as crashes and rewinds.
+  /// Runs random commands, such as crashes and rewinds.
   ///
   /// After each command, it advances a random number of steps, resizes the screen randomly and
   /// calls `check`.
@@ -29,7 +29,7 @@ import Testing
     if cluster.hasPrefix("spare") { driver.command("request admin members 0: +R4") }
     driver.type(tab)
     let replicaCount = driver.model.totalReplicaCount
-    for _ in 0..<80 {
+    for _ in 0..<Sweep.count(80, atLeast: 16) {
       let (replica, peer) = (
         randomSource.integer(below: replicaCount), randomSource.integer(below: replicaCount)
       )
@@ -145,7 +145,7 @@ import Testing
         drawnCount += 1
       }
     }
-    #expect(drawnCount > 10 && wellPositionedCount * 3 > drawnCount * 2)
+    #expect(drawnCount > Sweep.threshold(10) && wellPositionedCount * 3 > drawnCount * 2)
   }
 
   @Test(arguments: clusterSettings)
@@ -185,7 +185,7 @@ import Testing
         arrowCount += 1
       }
     }
-    #expect(arrowCount > 40)
+    #expect(arrowCount > Sweep.threshold(40))
   }
 
   @Test(arguments: clusterSettings.filter { $0 != "n=16" })
@@ -213,6 +213,6 @@ import Testing
           "\(context): \(history.recentEvents.last?.map(worldBefore.formatter.traceLine) ?? [])")
       }
     }
-    #expect(skippableStepCount > 10)
+    #expect(skippableStepCount > Sweep.threshold(10))
   }
 }

@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Evidence
 import Explanations
@@ -23,10 +24,11 @@ struct StillScreenTests {
     run.driver.type(keys)
     var places: [String: (place: String, screen: String)] = [:]
     var movedTabs: Set<Tab> = []
-    for round in 0..<(settings == "n=13" ? 20 : 40) {
+    let fullRoundCount = Sweep.count(40, atLeast: 6)
+    for round in 0..<(settings == "n=13" ? fullRoundCount / 2 : fullRoundCount) {
       if round.isMultiple(of: 2) { run.driver.press(.right) } else { run.advance() }
       // Without quorums, violations appear below the tab.
-      if round == 20 { run.driver.command("rule quorum off") }
+      if round == fullRoundCount / 2 { run.driver.command("rule quorum off") }
       run.driver.model.overlay = nil
       for tab in Tab.allCases where !movedTabs.contains(tab) && (tab != .compare || round < 12) {
         var driver = run.driver

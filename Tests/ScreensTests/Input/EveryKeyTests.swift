@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import PBFT
 @testable import Screens
@@ -37,7 +38,7 @@ import Testing
   {
     let state = Self.states[index]
     let initialDriver = try driver(state.lines)
-    for tab in Tab.allCases {
+    for (tabIndex, tab) in Tab.allCases.enumerated() {
       var tabDriver = initialDriver
       if tab != tabDriver.model.tab {
         tabDriver.press(.character(tab.shortcutKey))
@@ -49,7 +50,7 @@ import Testing
       // Clear the status message, so that an old one is not mistaken for a response to the key.
       tabDriver.model.notice = nil
       let screenBefore = tabDriver.render(120, 40)
-      for entry in KeyTable.table {
+      for entry in Sweep.sample(KeyTable.table, round: index + tabIndex) {
         // Escape is exempt, because it does nothing when there is nothing to close.
         for key in entry.keys where key != .escape {
           var driver = tabDriver

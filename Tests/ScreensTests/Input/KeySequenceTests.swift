@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Language
 import PBFT
@@ -258,7 +259,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver()
-    for round in 0..<6 {
+    for round in 0..<Sweep.count(6) {
       for entry in KeyTable.table where entry.action != .quit {
         for key in entry.keys {
           driver.press(key)

@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import PBFT
 @testable import Screens
@@ -51,14 +52,17 @@ import Testing
     throws
   {
     for (columns, rows) in ScreenRenderingTests.sizes + [(10, 5), (59, 30), (60, 18)] {
-      for keys: [Key] in [
+      let keySequences: [[Key]] = [
         [], [.character("L")], [.character("?")], [.character(":")], [.character("k")],
-      ] {
+      ]
+      for (keysIndex, keys) in keySequences.enumerated() {
         var driver = try ScreenshotState.request.driver()
         driver.resize(columns, rows)
         for key in keys { driver.press(key) }
         let step = driver.model.history.step
-        for y in stride(from: -1, through: rows - 3, by: 3) {
+        for y in Sweep.sample(
+          stride(from: -1, through: rows - 3, by: 3), round: columns + keysIndex)
+        {
           for x in stride(from: -1, through: columns + 1, by: 9) {
             var driverCopy = driver
             let clickEffect = driverCopy.click(Position(x: x, y: y))

@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import PBFT
 import Screens
@@ -5,7 +6,7 @@ import Simulation
 import Testing
 
 @Suite struct `Scrolling stops at the end of a window` {
-  @Test(arguments: ScreenRenderingTests.sizes)
+  @Test(arguments: Sweep.sample(ScreenRenderingTests.sizes))
   func `pressing Down at the bottom of a window does not scroll past the end`(
     _ columns: Int, _ rows: Int
   ) throws {

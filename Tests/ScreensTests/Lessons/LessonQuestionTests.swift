@@ -71,9 +71,9 @@ import Testing
     #expect(driver.shows("6/6 The end."))
     for screen in screens.dropLast().reversed() {
       driver.press(.backspace)
-      #expect(
-        driver.textWithoutTimeline.split(separator: "\n").suffix(4).first
-          == screen.split(separator: "\n").suffix(4).first)
+      let rows: [Substring] = driver.textWithoutTimeline.split(separator: "\n").suffix(4)
+      let expectedRows: [Substring] = screen.split(separator: "\n").suffix(4)
+      #expect(rows.first == expectedRows.first)
     }
   }
 

@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Evidence
 import Explanations
@@ -15,10 +16,10 @@ struct LogGridPropertyTests {
       "clients=5", "K=2 L=4 W=4", "K=100 L=200 W=100 clients=8", "batch=3 W=2 clients=6",
       "tentative=on",
       "auth=macs", "n=7", "n=16", "spare=2", "protocol=vr", "protocol=paxos clients=4",
-    ], 1...2)
+    ], Seeds.sweep(1...2).map(Int.init))
   func everyCellAndWatermarkAgreesWithItsReplica(settings: String, seed: Int) throws {
     var run = try RandomRun(settings, seed: seed)
-    for _ in 0..<(settings == "n=16" ? 6 : 25) {
+    for _ in 0..<(settings == "n=16" ? Sweep.count(6, atLeast: 2) : Sweep.count(25, atLeast: 8)) {
       run.advance()
       var driver = run.driver
       driver.resize(run.number(in: 44...200), run.number(in: 16...56))
@@ -27,7 +28,7 @@ struct LogGridPropertyTests {
     }
   }
 
-  @Test(arguments: 1...12)
+  @Test(arguments: Seeds.sweep(1...12).map(Int.init))
   func nothingInProgressIsHiddenAt80x24(seed: Int) throws {
     var run = try RandomRun(seed.isMultiple(of: 2) ? "" : "clients=5", seed: seed)
     var checkedCount = 0

@@ -10,12 +10,12 @@ import Testing
 @Suite struct `Keyboard shortcuts act on the highlighted item in random runs` {
   private static let actionKeys: [Key] = "crdeuf&gxwGXW".map(Key.character) + [.control("x")]
 
-  @Test(arguments: ["", "auth=macs", "n=7 spare=1", "protocol=vr", "protocol=paxos"])
+  @Test(arguments: Sweep.sample(["", "auth=macs", "n=7 spare=1", "protocol=vr", "protocol=paxos"]))
   func `keyboard shortcuts act on the highlighted item on every tab`(
     _ settings: String
   ) throws {
     var testedSelectionKinds: Set<String> = []
-    for seed in Seeds.shard(0, of: 1, seedCount: 3) {
+    for seed in Seeds.sweep(1...3, atLeast: 2) {
       let baseDriver = try randomRun(settings, seed)
       for tab in Tab.allCases {
         var tabDriver = baseDriver

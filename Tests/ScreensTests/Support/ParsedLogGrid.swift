@@ -27,6 +27,9 @@ struct ParsedLogGrid {
   init(_ model: Model, _ size: Size) {
     let screen = draw(model, size)
     let count = model.totalReplicaCount
+    // Build the regexes outside the loops, because compiling one takes longer than matching it.
+    let statusPattern = #/(crashed|fetching|(\d+ )?behind|gap|log full|h=|\d+-\d+).*/#
+    let repeatedSymbolPattern = #/([^\w])\1+/#
     for part in parts(of: model, size) where part.name == "logs" {
       let lines = screen.lines(of: part.region).map { $0.leftAligned(part.region.columns) }
       heading = lines[0]
@@ -38,15 +41,13 @@ struct ParsedLogGrid {
       }
       for y in stride(from: 1, to: lines.count, by: lines.count > 2 * count ? 2 : 1)
       where !lines[y].allSatisfy(\.isWhitespace) {
-        let characters = Array(
-          lines[y].replacing(
-            #/(crashed|fetching|(\d+ )?behind|gap|log full|h=|\d+-\d+).*/#, with: ""))
+        let characters = Array(lines[y].replacing(statusPattern, with: ""))
         let entries = zip(columns, columns.dropFirst().map(\.x) + [characters.count]).map {
           column, end in
           let text = String(characters.prefix(end).dropFirst(column.x))
           return Entry(
             sequences: column.sequences,
-            text: text.filter { !" []●○".contains($0) }.replacing(#/([^\w])\1+/#) { $0.1 },
+            text: text.filter { !" []●○".contains($0) }.replacing(repeatedSymbolPattern) { $0.1 },
             marks: text.filter("[]●○".contains))
         }
         rows.append(

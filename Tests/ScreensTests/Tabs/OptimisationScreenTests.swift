@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Evidence
 import Language
@@ -299,7 +300,7 @@ import Testing
     #expect(try areOptionalMessageTypesListed("auth=macs") == [false, true, true, true])
   }
 
-  @Test(arguments: [4, 16])
+  @Test(arguments: Sweep.sample([4, 16]))
   func `the tabs fit the screen without overlaps when all protocol optimisations are on`(_ n: Int)
     throws
   {

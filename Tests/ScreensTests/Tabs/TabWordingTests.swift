@@ -65,7 +65,7 @@ import Testing
 
   @Test(
     arguments: ["protocol=pbft", "auth=macs tentative=on", "protocol=vr", "protocol=paxos"],
-    Seeds.shard(0, of: 1, seedCount: 3))
+    Seeds.sweep(1...3))
   func `no tab shows an empty description, a truncated rule name or a hexadecimal digest`(
     _ settings: String, _ seed: UInt64
   ) throws {

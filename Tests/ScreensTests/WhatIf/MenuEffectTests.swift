@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Language
 import PBFT
@@ -12,23 +13,22 @@ import Testing
   private static let withoutEffect: Set<String> = [
     "clients=1", "scheme", "timer-current",
   ]
-  private static let shardCount = 4
 
-  @Test(arguments: 0..<shardCount)
-  func `its run differs from the run without it, or the screen says that it does not`(shard: Int)
+  @Test
+  func `its run differs from the run without it, or the screen says that it does not`()
     throws
   {
     var testedSessions: Set<UpdateEffect> = []
     var count = 0
-    for keys in ["", "O␛"] {
+    for (round, keys) in ["", "O␛"].enumerated() {
       var start = try ScreenDriver.withRuleDemos()
       try start.ask(keys)
       var items = MenuCatalogue(.init(replica: ReplicaID(0)), in: start.model).items
       // The tests start from ideal signatures, and the program from real ones.
       items[try #require(items.firstIndex { $0.name == "scheme" })].effect = .setting(
         .scheme, "ideal")
-      for index in stride(from: shard, to: items.count, by: Self.shardCount) {
-        let (item, plan) = (items[index], items[index].plan(in: start.model))
+      for item in Sweep.sample(items, round: 5 * round) {
+        let plan = item.plan(in: start.model)
         guard plan.problem == nil,
           plan.effect == .none || testedSessions.insert(plan.effect).inserted
         else { continue }
@@ -50,7 +50,7 @@ import Testing
           comment)
       }
     }
-    #expect(count > 90)
+    #expect(count > Sweep.threshold(360))
   }
 
   /// Replays the run with and without the entry, and compares what the nodes send, accept and execute.

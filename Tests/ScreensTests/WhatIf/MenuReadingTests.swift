@@ -78,7 +78,7 @@ import Testing
     #expect(driver.menu?.plan?.lines == [command])
   }
 
-  @Test(arguments: Seeds.shard(0, of: 1, seedCount: 4))
+  @Test(arguments: Seeds.sweep(1...4))
   func `the first entry gives the commands of any wording that the prompt accepts`(seed: UInt64)
     throws
   {

@@ -32,6 +32,14 @@ struct ReasonSample: CustomTestStringConvertible {
         ), ("1y", ["R1 has lost its disk."], ["┃ R0 has crashed."]),
       ]),
     Self(
+      "more-faults-than-tolerated", "silence R1; silence R2; request alice get x",
+      [
+        (
+          "O", ["R1 and R2 are silent; that makes 2 faulty replicas, and the cluster tolerates 1."],
+          []
+        )
+      ]),
+    Self(
       "blame-bystander-delay", "load 300ms; run 1s; cut CHECKPOINT *>*; delay R1>* 500ms; run 5s",
       [
         (

@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import PBFT
 @testable import Screens
@@ -97,7 +98,7 @@ import Testing
     throws
   {
     var driver = try state.driver()
-    for replica in 0..<4 {
+    for replica in Sweep.sample(0..<4, round: state.rawValue.count) {
       driver.press(.character(Character(String(replica))), .character("y"))
       driver.press(.up, times: 12)
       for _ in 0..<4 {

@@ -168,12 +168,11 @@ import Testing
 
   // MARK: Crashes at random moments
 
-  @Test(arguments: 0..<4)
-  func `a replica that is restarted at random times never contradicts its earlier votes`(part: Int)
-  {
+  @Test
+  func `a replica that is restarted at random times never contradicts its earlier votes`() {
     var restartCount = 0
     var repeatedVoteCount = 0
-    for seed in Seeds.shard(part, of: 4, seedCount: 200) {
+    for seed in Seeds.sweep(1...200) {
       var randomRun = RandomRestartRun(seed: seed)
       randomRun.run(rounds: 160)
       restartCount += randomRun.restartCount
@@ -184,7 +183,7 @@ import Testing
       }
     }
     guard Seeds.fromEnvironment == nil else { return }
-    #expect(restartCount > 200 && repeatedVoteCount > 2_000)
+    #expect(restartCount > Sweep.threshold(800) && repeatedVoteCount > Sweep.threshold(8_000))
   }
 }
 

@@ -1,6 +1,7 @@
-import PBFT
 import Simulation
 import Testing
+
+@testable import PBFT
 
 @Suite struct `State transfer for a corrupted or lagging replica (§4.3)` {
   @Test func `state transfer repairs a replica whose state is corrupted`()
@@ -130,6 +131,18 @@ import Testing
     #expect(testCluster.stateTransferSources(of: r3)[1] != source)
     #expect(testCluster.world.now.microseconds - fetchTime.microseconds >= 1_000_000)
     #expect(testCluster.world.violations.isEmpty)
+  }
+
+  /// A first attempt asks only one replica, which could be the same faulty one each time.
+  @Test func `a transfer that replaces another keeps its count of failed attempts`() throws {
+    var testCluster = try clusterWithLaggingR3()
+    let laterCheckpoint = try runUntilTransferStarts(&testCluster).n + 2
+    var replica = testCluster.replica(r3)
+    let digest = try #require(replica.transfer?.digest)
+    replica.transfer?.attempt = 2
+    var effects: [Effect] = []
+    replica.startStateTransfer(laterCheckpoint, digest, from: [r0, r1, r2], &effects)
+    #expect(replica.transfer?.sequence == laterCheckpoint && replica.transfer?.attempt == 2)
   }
 
   @Test func `a replica whose state transfer is delayed fetches a newer checkpoint instead`()

@@ -1,6 +1,5 @@
 import Evidence
 import Explanations
-import Foundation
 import Language
 import PBFT
 import Search
@@ -8,12 +7,8 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// `PBFT_STATES` sets the number of states for a longer run, which prints its totals.
 @Suite struct `Diagnoses of random faulty states` {
-  private static let requestedCount = ProcessInfo.processInfo.environment["PBFT_STATES"].flatMap {
-    Int($0)
-  }
-  private static let stateCount = requestedCount ?? 220
+  private static let stateCount: UInt64 = 220
 
   /// The overview, and the answers about its waits and about one replica's next sequence number.
   private func diagnoses(of world: World, _ seed: UInt64) -> [Diagnosis] {
@@ -68,7 +63,7 @@ import Testing
   }
 
   private func checkCoverage(_ totals: [String: Int]) {
-    if Self.requestedCount != nil { print("totals:", totals.sorted(by: <).map { "\($1) \($0)" }) }
+    if Sweep.isExtended { print("totals:", totals.sorted(by: <).map { "\($1) \($0)" }) }
     guard Seeds.fromEnvironment == nil else { return }
     for key in ["endings", "timeouts", "remedies", "voters"] {
       #expect(totals[key] ?? 0 > 0, "\(key)")
@@ -78,7 +73,7 @@ import Testing
 
   @Test func `remedies work, promised events happen and named voters can vote`() throws {
     var totals: [String: Int] = [:]
-    for seed in Seeds.shard(0, of: 1, seedCount: Self.stateCount) {
+    for seed in Seeds.sweep(1...Self.stateCount) {
       let scenario = try RandomScenario(seed: seed)
       try judge(try #require(scenario.play()).world, scenario.text, seed, &totals)
     }
@@ -87,7 +82,7 @@ import Testing
 
   @Test func `the same holds after the many faults of a random walk`() throws {
     var totals: [String: Int] = [:]
-    for seed in Seeds.shard(0, of: 1, seedCount: Self.stateCount / 5) {
+    for seed in Seeds.sweep(1...Self.stateCount / 5, atLeast: 9) {
       let world = FaultyClusterKind.allCases[Int(seed % 3)].world(seed: seed)
       try judge(world, "", seed, &totals)
     }
@@ -96,7 +91,7 @@ import Testing
 
   @Test func `every present fact agrees with the trace`() throws {
     var waitCount = 0
-    for seed in Seeds.shard(0, of: 1, seedCount: 2 * Self.stateCount) {
+    for seed in Seeds.sweep(1...2 * Self.stateCount) {
       let scenario = try RandomScenario(seed: seed, disablesRule: seed.isMultiple(of: 2))
       let (world, trace) = try #require(scenario.play())
       let judge = PresentFactJudge(
@@ -111,13 +106,13 @@ import Testing
         fail("false: \(texts.uniqued()) for \(wait.goal): \(scenario.text)", seed)
       }
     }
-    if Self.requestedCount != nil { print("totals: \(waitCount) chains of present facts") }
+    if Sweep.isExtended { print("totals: \(waitCount) chains of present facts") }
     #expect(waitCount > 0)
   }
 
   @Test func `a fault that changes no message changes no blame`() throws {
     var comparedCount = 0
-    for seed in Seeds.shard(0, of: 1, seedCount: Self.stateCount) {
+    for seed in Seeds.sweep(1...Self.stateCount) {
       var scenario = try RandomScenario(seed: seed)
       for _ in 0..<3 {
         let fault = try scenario.lastingFault()
@@ -149,12 +144,12 @@ import Testing
         }
       }
     }
-    if Self.requestedCount != nil { print("totals: \(comparedCount) comparisons of a blame") }
-    #expect(comparedCount > Self.stateCount / 5 || Seeds.fromEnvironment != nil)
+    if Sweep.isExtended { print("totals: \(comparedCount) comparisons of a blame") }
+    #expect(comparedCount > Sweep.threshold(44) || Seeds.fromEnvironment != nil)
   }
 
   @Test func `dividing the work between frames changes no answer`() throws {
-    for seed in Seeds.shard(0, of: 1, seedCount: 44) {
+    for seed in Seeds.sweep(1...44) {
       for var diagnosis in diagnoses(
         of: try #require(RandomScenario(seed: seed).play()).world, seed)
       {

@@ -1,3 +1,4 @@
+import SeedSupport
 import PBFT
 import Search
 import Simulation
@@ -11,7 +12,7 @@ import Testing
   {
     var seenCategories: Set<DeliveryStatus.Category> = []
     var bufferedThenProcessedCount = 0
-    for seed: UInt64 in 1...12 {
+    for seed in Seeds.sweep(1...12, atLeast: 3) {
       var randomWalk = RandomWalk(seed: seed)
       randomWalk.injectFaults(rounds: 80)
       var history = History(randomWalk.world.configuration)

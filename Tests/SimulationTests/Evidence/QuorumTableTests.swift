@@ -6,11 +6,11 @@ import Simulation
 import Testing
 
 @Suite struct `The table of votes towards each quorum` {
-  @Test(arguments: 0..<4)
-  func `in random runs, the quorum table agrees with the replicas' logs and the messages sent`(
-    _ part: Int
-  ) throws {
-    for seed in Seeds.shard(part, of: 4, seedCount: 24) {
+  @Test
+  func `in random runs, the quorum table agrees with the replicas' logs and the messages sent`()
+    throws
+  {
+    for seed in Seeds.sweep(1...24) {
       var fuzzer = QuorumTableFuzzer(seed)
       for _ in 0..<30 {
         fuzzer.injectFaults()
@@ -26,7 +26,7 @@ import Testing
   func `incrementally built vote tables and message counts match those from the full trace`()
     throws
   {
-    for seed in Seeds.shard(0, of: 1, seedCount: 6) {
+    for seed in Seeds.sweep(1...6) {
       var fuzzer = QuorumTableFuzzer(seed)
       var cachedVoteEvents = EventArchive(of: .strayVotes)
       var costTracker = MessageCostTracker()

@@ -18,7 +18,7 @@ import Testing
     var topics: Set<Reason.Topic> = []
     // Seed 302 is added to cover a run in which a faulty replica executes a request before any
     // correct replica does.
-    for seed in Seeds.shard(0, of: 1, seedCount: 120) + [302] {
+    for seed in Seeds.sweep(1...120, atLeast: 36, keeping: [302]) {
       var world = cluster.world(seed: seed)
       for _ in 0..<4 {
         let requestWaitReasons = world.waitingRequests().map { ($0.reason, Optional($0.request)) }

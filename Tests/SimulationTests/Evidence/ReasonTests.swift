@@ -11,15 +11,12 @@ import Testing
 ///
 /// Also checks that the commands suggested in the explanation let the request complete.
 @Suite struct `Explaining why requests wait in random runs` {
-  static let shardCount = 4
-  static let seedCount = 96
+  static let seedCount: UInt64 = 96
 
-  @Test(arguments: 0..<shardCount)
-  func `the program explains why a request is pending and why a replica has not reached a phase`(
-    part: Int
-  ) {
+  @Test
+  func `the program explains why a request is pending and why a replica has not reached a phase`() {
     var reasonCount = 0
-    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.seedCount) {
+    for seed in Seeds.sweep(1...Self.seedCount) {
       var randomRun = RandomWalk(seed: seed)
       for _ in 0..<4 {
         randomRun.injectFaults(rounds: 30)
@@ -32,7 +29,7 @@ import Testing
   @Test func `in a reconfigured cluster, the commands suggested for a stalled request unblock it`()
   {
     var stalledRunCount = 0
-    for seed in Seeds.shard(0, of: 1, seedCount: 60) {
+    for seed in Seeds.sweep(1...60) {
       var world = FaultyClusterKind.reconfigurablePBFT.world(seed: seed)
       _ = checkAllReasons(world, seed)
       let pendingRequests = world.clients.compactMap(\.outstandingRequest).filter {
@@ -46,7 +43,7 @@ import Testing
           seed)
       }
     }
-    #expect(stalledRunCount > 20 || Seeds.fromEnvironment != nil)
+    #expect(stalledRunCount > Sweep.threshold(20) || Seeds.fromEnvironment != nil)
   }
 
   /// Checks the explanations of why each request is pending, and of why each replica has not
@@ -100,7 +97,7 @@ import Testing
     replicationProtocol: ReplicationProtocol
   ) {
     var stalledRunCount = 0
-    for seed in UInt64(1)...120 {
+    for seed in Seeds.sweep(1...120) {
       var randomRun = CrashTolerantWalk(seed: seed, of: replicationProtocol)
       randomRun.injectFaults()
       var world = randomRun.world
@@ -128,7 +125,7 @@ import Testing
         fail("\(pendingRequests) after \(commands): \(world) \(world.waitingRequests())", seed)
       }
     }
-    #expect(stalledRunCount > 40)
+    #expect(stalledRunCount > Sweep.threshold(40) || Seeds.fromEnvironment != nil)
   }
 
   private func checkReason(_ reason: Reason, _ context: String, _ seed: UInt64) {
@@ -141,12 +138,10 @@ import Testing
     1 + reason.causes.map(reasonTreeSize).reduce(0, +)
   }
 
-  @Test(arguments: 0..<shardCount)
-  func `running the commands that the program suggests unblocks a non-faulty client's request`(
-    part: Int
-  ) {
+  @Test
+  func `running the commands that the program suggests unblocks a non-faulty client's request`() {
     var stalledRunCount = 0
-    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.seedCount) {
+    for seed in Seeds.sweep(1...Self.seedCount) {
       var randomRun = RandomWalk(seed: seed)
       randomRun.injectFaults(rounds: 120)
       var world = randomRun.world

@@ -11,22 +11,19 @@ import Testing
 ///
 /// Each command must either end the wait or change the reason that is reported for the wait.
 @Suite struct `Commands suggested for unblocking a request` {
-  static let seedGroupCount = 4
-  static let seedCount = 64
+  static let seedCount: UInt64 = 64
 
-  @Test(arguments: 0..<seedGroupCount)
-  func `a suggested command unblocks a request or changes the reason why it is blocked`(
-    part: Int
-  ) {
+  @Test
+  func `a suggested command unblocks a request or changes the reason why it is blocked`() {
     var remedyCount = 0
-    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
+    for seed in Seeds.sweep(1...Self.seedCount) {
       var walk = RandomWalk(seed: seed)
       for _ in 0..<3 {
         walk.injectFaults(rounds: 40)
         remedyCount += checkRemedies(walk.world, seed)
       }
     }
-    #expect(remedyCount > 100 || Seeds.fromEnvironment != nil)
+    #expect(remedyCount > Sweep.threshold(400) || Seeds.fromEnvironment != nil)
   }
 
   @Test(arguments: FaultyClusterKind.allCases)
@@ -34,10 +31,10 @@ import Testing
     cluster: FaultyClusterKind
   ) {
     // Seed 185 covers the case in which two VR replicas are recovering at the same time.
-    let remedyCount = (Seeds.shard(0, of: 1, seedCount: 30) + [185]).reduce(0) {
+    let remedyCount = Seeds.sweep(1...30, keeping: [185]).reduce(0) {
       $0 + checkRemedies(cluster.world(seed: $1), $1)
     }
-    #expect(remedyCount > 100 || Seeds.fromEnvironment != nil)
+    #expect(remedyCount > Sweep.threshold(100) || Seeds.fromEnvironment != nil)
   }
 
   private func checkRemedies(_ world: World, _ seed: UInt64) -> Int {

@@ -52,7 +52,7 @@ import Testing
     return matchingEvents
   }
 
-  @Test(arguments: Seeds.shard(0, of: 1, seedCount: 12))
+  @Test(arguments: Seeds.sweep(1...12))
   func `looking up a message by ID finds all trace events about that message`(
     _ seed: UInt64
   ) {
@@ -86,7 +86,7 @@ import Testing
     #expect(history.sentMessage(of: 0) == nil && history.sentMessage(of: sentCount + 1) == nil)
   }
 
-  @Test(arguments: Seeds.shard(0, of: 1, seedCount: 12))
+  @Test(arguments: Seeds.sweep(1...12))
   func `looking up one recipient's copy of a multicast finds the other recipients' copies too`(
     _ seed: UInt64
   ) {

@@ -10,16 +10,14 @@ import Testing
 /// Recomputes the numbers in explanatory sentences from the replicas' state, independently of the
 /// code that writes the sentences.
 @Suite struct `Numbers in explanatory sentences` {
-  /// The number of test cases among which the seeds are divided.
-  static let shardCount = 4
-  static let seedCount = 64
+  static let seedCount: UInt64 = 64
 
   private let regexCache = RegexCache()
 
-  @Test(arguments: 0..<shardCount)
-  func `the numbers in explanatory sentences match the replicas' state`(part: Int) {
+  @Test
+  func `the numbers in explanatory sentences match the replicas' state`() {
     var checkedCount = 0
-    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.seedCount) {
+    for seed in Seeds.sweep(1...Self.seedCount) {
       var randomRun = RandomWalk(seed: seed)
       for _ in 0..<3 {
         randomRun.injectFaults(rounds: 30)
@@ -28,7 +26,7 @@ import Testing
           + checkReasonsForWaiting(in: randomRun.world, seed)
       }
     }
-    #expect(checkedCount > 500 || Seeds.fromEnvironment != nil)
+    #expect(checkedCount > Sweep.threshold(2_000) || Seeds.fromEnvironment != nil)
   }
 
   /// Runs up to 80 steps, and checks the sentence that describes each message's arrival at a

@@ -1,3 +1,4 @@
+import SeedSupport
 import CrashTolerant
 import PBFT
 import Search
@@ -12,7 +13,7 @@ import Testing
     replicationProtocol: ReplicationProtocol
   ) throws {
     var verdicts: Set<Verdict> = []
-    for seed in UInt64(1)...200 {
+    for seed in Seeds.sweep(1...200) {
       var world = World(
         Configuration(
           settings: Settings(of: replicationProtocol), seed: seed, clientCount: 2, scheme: .ideal))

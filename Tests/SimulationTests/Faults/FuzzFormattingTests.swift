@@ -8,7 +8,7 @@ import Testing
 @testable import Simulation
 
 @Suite struct `Formatting fuzzed messages` {
-  @Test(arguments: UInt64(1)...12)
+  @Test(arguments: Seeds.sweep(1...12))
   func `every fuzzed message can be displayed as a sentence, a trace line and a field list`(
     seed: UInt64
   ) {

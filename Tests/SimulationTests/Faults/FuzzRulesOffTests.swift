@@ -7,19 +7,18 @@ import Testing
 /// Checks that invalid messages do not crash the program when the rules that would reject them are
 /// disabled.
 @Suite struct `Fuzzing replicas with rules disabled` {
-  private static let shardCount = 4
-  private static let runCount = 160
+  private static let runCount: UInt64 = 160
   private static let roundCount = 60
   private static let messagesPerRound = 4
   private static let rulesThatCanBeDisabled = Rule.allCases.filter {
     $0.reasonCannotBeDisabled == nil
   }
 
-  @Test(arguments: 0..<shardCount)
-  func `fuzzed messages do not crash the program when a random set of rules is disabled`(part: Int)
+  @Test
+  func `fuzzed messages do not crash the program when a random set of rules is disabled`()
     throws
   {
-    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.runCount) {
+    for seed in Seeds.sweep(1...Self.runCount) {
       var randomSource = RandomSource(seed ^ 0xF0F0)
       var rulesOff: RuleSet = []
       for _ in 0..<randomSource.integer(in: 1...4) {

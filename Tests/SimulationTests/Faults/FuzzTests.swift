@@ -5,14 +5,13 @@ import SeedSupport
 import Testing
 
 @Suite struct `Fuzzing replicas with Byzantine messages` {
-  private static let shardCount = 4
-  private static let runCount = 120
+  private static let runCount: UInt64 = 120
   private static let roundCount = 60
   private static let messagesPerRound = 4
 
-  @Test(arguments: 0..<shardCount)
-  func `correct replicas keep every invariant under fuzzed messages`(part: Int) throws {
-    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.runCount) {
+  @Test
+  func `correct replicas keep every invariant under fuzzed messages`() throws {
+    for seed in Seeds.sweep(1...Self.runCount) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: walk.randomSource.integer(in: 5...60))
       var world = walk.world
@@ -45,9 +44,9 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<shardCount)
-  func `fuzzed messages from more than f replicas do not crash the program`(part: Int) throws {
-    for seed in Seeds.shard(part, of: Self.shardCount, seedCount: Self.runCount / 2) {
+  @Test
+  func `fuzzed messages from more than f replicas do not crash the program`() throws {
+    for seed in Seeds.sweep(1...Self.runCount / 2) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: walk.randomSource.integer(in: 5...60))
       var world = walk.world

@@ -7,16 +7,13 @@ import Testing
 /// Runs clusters in which at most f replicas have random combinations of the built-in Byzantine
 /// faults.
 @Suite struct `Random Byzantine replicas (§3, §4.5)` {
-  static let seedGroupCount = 8
-  static let seedCount = 640
+  static let seedCount: UInt64 = 640
 
-  @Test(arguments: 0..<seedGroupCount)
-  func `f Byzantine replicas break no invariant, and requests finish after the attack ends`(
-    part: Int
-  ) {
+  @Test
+  func `f Byzantine replicas break no invariant, and requests finish after the attack ends`() {
     var executionCount = 0
     var injectedFaultKinds: Set<FaultKind> = []
-    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.seedCount) {
+    for seed in Seeds.sweep(1...Self.seedCount) {
       var run = RandomByzantineRun(seed: seed)
       run.injectFaults(rounds: 60)
       run.stopFaults()

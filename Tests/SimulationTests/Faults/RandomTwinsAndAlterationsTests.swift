@@ -5,13 +5,11 @@ import Simulation
 import Testing
 
 @Suite struct `Random runs with a Byzantine replica, a faulty client and altered messages` {
-  private static let seedGroupCount = 4
-  private static let runCount = 80
+  private static let runCount: UInt64 = 80
 
-  @Test(arguments: 0..<seedGroupCount)
-  func `correct replicas agree, and every correct client eventually gets a result`(part: Int) throws
-  {
-    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.runCount) {
+  @Test
+  func `correct replicas agree, and every correct client eventually gets a result`() throws {
+    for seed in Seeds.sweep(1...Self.runCount) {
       var randomSource = RandomSource(seed)
       let settings = Settings(
         checkpointInterval: 2, logSize: randomSource.randomElement(of: [4, 6]), assignAhead: 3)

@@ -80,11 +80,11 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<4)
-  func `a replica that has crashed or been made silent no longer counts as correct`(part: Int)
+  @Test
+  func `a replica that has crashed or been made silent no longer counts as correct`()
     throws
   {
-    for seed in Seeds.shard(part, of: 4, seedCount: 8) {
+    for seed in Seeds.sweep(1...8) {
       var history = try lossyHistory(seed)
       try history.perform(.silence(ReplicaID(Int(seed % 4))))
       try history.perform(.crash(ReplicaID(Int((seed + 1) % 4))))

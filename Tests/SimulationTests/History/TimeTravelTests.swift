@@ -7,14 +7,13 @@ import Testing
 /// Compares the time-travel commands with a naive reference history, which stores the state of
 /// every step and searches linearly.
 @Suite struct `Navigating the history, compared with a naive reference implementation` {
-  private static let seedGroupCount = 4
-  private static let runCount = 24
+  private static let runCount: UInt64 = 24
 
-  @Test(arguments: 0..<seedGroupCount)
-  func `random navigation through the history matches a naive reference implementation`(part: Int)
+  @Test
+  func `random navigation through the history matches a naive reference implementation`()
     throws
   {
-    for seed in Seeds.shard(part, of: Self.seedGroupCount, seedCount: Self.runCount) {
+    for seed in Seeds.sweep(1...Self.runCount) {
       var walk = RandomHistoryWalk(seed)
       walk.performRandomCommands(count: 50)
       walk.checkAllBranches()
@@ -24,7 +23,7 @@ import Testing
   @Test func `navigating a long history with several snapshots matches a naive implementation`()
     throws
   {
-    for seed in Seeds.shard(0, of: 1, seedCount: 2) {
+    for seed in Seeds.sweep(1...2) {
       var walk = RandomHistoryWalk(seed)
       walk.attempt(.load(every: .milliseconds(60)))
       walk.attempt(.run(.seconds(25)))

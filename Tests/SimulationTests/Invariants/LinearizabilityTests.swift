@@ -73,7 +73,7 @@ import Testing
       .delete(key: "x"), .put(key: "y", value: "a"), .get(key: "y"),
     ]
     var (countsByVerdict, deferralCount) = ([true: 0, false: 0], 0)
-    for seed in Seeds.shard(0, of: 1, seedCount: 1_000) {
+    for seed in Seeds.sweep(1...1_000) {
       var (run, random) = (Self(), SplitMix64(seed))
       func randomInteger(below bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
       let clientCount = [2, 3, 4, 7][randomInteger(below: 4)]
@@ -112,7 +112,8 @@ import Testing
     }
     #expect(
       Seeds.fromEnvironment != nil
-        || countsByVerdict.values.allSatisfy { $0 > 250 } && deferralCount > 10,
+        || countsByVerdict.values.allSatisfy { $0 > Sweep.threshold(250) }
+          && deferralCount > Sweep.threshold(10),
       "\(countsByVerdict) \(deferralCount)")
   }
 

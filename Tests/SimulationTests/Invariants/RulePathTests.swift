@@ -8,7 +8,7 @@ import Testing
 /// Checks that `Rule.orderedChecks(for:)` lists the rules in the order in which the handlers apply
 /// them.
 @Suite struct `The order of rule checks on a message` {
-  private static let runCount = 80
+  private static let runCount: UInt64 = 80
   private static let messagesPerRun = 400
 
   /// Delivers a message repeatedly, each time disabling the rule that rejected it.
@@ -18,7 +18,7 @@ import Testing
   func `the checks on a received message run in the order that Rule.orderedChecks lists`() {
     var rejectingRules: [Message.Kind: Set<Rule>] = [:]
     var wrongOrderDetectionCount = 0
-    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
+    for seed in Seeds.sweep(1...Self.runCount, atLeast: 24) {
       var randomRun = RandomWalk(seed: seed)
       randomRun.injectFaults(rounds: randomRun.randomSource.integer(in: 5...60))
       let world = randomRun.world

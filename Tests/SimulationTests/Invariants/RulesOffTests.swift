@@ -1,3 +1,4 @@
+import SeedSupport
 import PBFT
 import Simulation
 import Testing
@@ -30,7 +31,7 @@ import Testing
     let defaultRulesOff = Settings(of: replicationProtocol).rulesOff
     var expectedRulesOff = defaultRulesOff
     expectedRulesOff.insert(rule)
-    for seed in UInt64(1)...3 {
+    for seed in Seeds.sweep(1...3) {
       var world = world(Self.settings(of: replicationProtocol), seed: seed)
       _ = try world.perform(.load(every: .milliseconds(100)))
       _ = try world.perform(.rule(rule, isOn: false))
@@ -83,7 +84,7 @@ import Testing
     }
   }
 
-  @Test(arguments: UInt64(1)...4)
+  @Test(arguments: Seeds.sweep(1...4))
   func `with garbage collection off, the configured log size does not affect the run`(
     seed: UInt64
   ) throws {

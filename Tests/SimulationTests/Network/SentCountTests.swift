@@ -49,13 +49,11 @@ import Testing
       && (pattern.filter.sequences == nil || pattern.filter.sequences == message.filter.sequences)
   }
 
-  @Test(arguments: 0..<4)
-  func `the simulation can be run until a given number of messages has been sent`(
-    part: Int
-  )
+  @Test
+  func `the simulation can be run until a given number of messages has been sent`()
     throws
   {
-    for seed in Seeds.shard(part, of: 4, seedCount: 24) {
+    for seed in Seeds.sweep(1...24) {
       var (history, messagesByStep) = randomHistory(seed)
       var randomSource = RandomSource(seed)
       for _ in 0..<20 {

@@ -6,18 +6,17 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// `PBFT_OUTCOMES` sets the number of runs, and `PBFT_OUTCOME_FOLDER` a folder to write them to.
+/// `PBFT_OUTCOME_FOLDER` names a folder to write the runs to.
 @Suite struct `Causes of random runs` {
-  private static let quickCount = 132
   private static let environment = ProcessInfo.processInfo.environment
-  private static let runCount = environment["PBFT_OUTCOMES"].flatMap { Int($0) } ?? quickCount
 
   @Test
   func `the named faults are enough and needed, and the trace shows each act, check and rescue`()
     throws
   {
     var counts: [String: Int] = [:]
-    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
+    let seeds = Seeds.sweep(1...132, atLeast: 27)
+    for seed in seeds {
       let run = try FaultyRun(seed: seed, faultCount: 1 + Int(seed % 3))
       var history = run.history
       let (outcome, causes) = try history.runToOutcome(inSlicesOf: 100 + Int(seed) % 900)
@@ -50,10 +49,10 @@ import Testing
       }
     }
     if Seeds.fromEnvironment != nil { return }
-    if Self.runCount > Self.quickCount {
+    if Sweep.isExtended {
       print(counts.sorted(by: <).map { "\($0.key) \($0.value)" }.joined(separator: ", "))
     }
-    #expect(counts["no reason", default: 0] * 20 < Self.runCount)
+    #expect(counts["no reason", default: 0] * 20 < seeds.count)
     for subject in [
       "not spare", "alternative", "false message", "no message affected", "check", "false replies",
       "other votes", "rescue by view change", "rescue by client", "rescue by replica",
@@ -81,7 +80,8 @@ import Testing
         && reason.contains("latencies were not tried") == hasCause, "\(reason)")
   }
 
-  @Test(arguments: 1...8) func `the size of the slices changes nothing`(seed: UInt64) throws {
+  @Test(arguments: Seeds.sweep(1...8))
+  func `the size of the slices changes nothing`(seed: UInt64) throws {
     let texts = try [7, 100_000].map { size in
       var history = try FaultyRun(seed: seed, faultCount: 3).history
       let (outcome, causes) = try history.runToOutcome(inSlicesOf: size)

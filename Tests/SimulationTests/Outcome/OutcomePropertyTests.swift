@@ -1,6 +1,5 @@
 import Evidence
 import Explanations
-import Foundation
 import Language
 import PBFT
 import SeedSupport
@@ -8,9 +7,6 @@ import Simulation
 import Testing
 
 @Suite struct `Outcomes of random runs` {
-  private static let runCount =
-    ProcessInfo.processInfo.environment["PBFT_OUTCOMES"].flatMap { Int($0) } ?? 132
-
   /// Random faults seldom make quorums conflict, so every third run starts with an equivocation.
   private static let attacks = [
     "equivocate R0", "equivocate R0 votes", "equivocate R0; equivocate R1 with R0",
@@ -22,7 +18,7 @@ import Testing
 
   @Test func `every fact and every member of a quorum agrees with the trace`() throws {
     var counts: [String: Int] = [:]
-    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
+    for seed in Seeds.sweep(1...132) {
       let scenario = try RandomScenario(seed: seed, disablesRule: seed % 5 == 0)
       let attack =
         seed % 3 == 0
@@ -46,7 +42,7 @@ import Testing
       try judge.checkAll()
     }
     if Seeds.fromEnvironment != nil { return }
-    if Self.runCount > 132 {
+    if Sweep.isExtended {
       print(counts.sorted(by: <).map { "\($0.key) \($0.value)" }.joined(separator: ", "))
     }
     for subject in [

@@ -1,21 +1,16 @@
 import Evidence
 import Explanations
-import Foundation
 import PBFT
 import SeedSupport
 import Simulation
 import Testing
 
-/// `PBFT_ROUNDS` sets the number of runs.
 @Suite struct `Rounds of random runs` {
-  private static let runCount =
-    ProcessInfo.processInfo.environment["PBFT_ROUNDS"].flatMap { Int($0) } ?? 66
-
   @Test func `rounds only group steps, and their sentences and arrows agree with the trace`() throws
   {
     var counts: [String: Int] = [:]
     // In run 329, views fail although replicas execute tentatively.
-    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) + [329] {
+    for seed in Seeds.sweep(1...66, keeping: [329]) {
       let run = try FaultyRun(seed: seed, faultCount: 1 + Int(seed % 3))
       var (history, stops, log, sentence) = (run.history, [0], MessageDiagramLog(), "")
       func check(_ subject: String, _ holds: Bool) {
@@ -54,12 +49,12 @@ import Testing
         check("same stops", history.step == stop)
       }
     }
-    if Self.runCount != 66 { print(counts.sorted { $0.key < $1.key }) }
+    if Sweep.isExtended { print(counts.sorted { $0.key < $1.key }) }
     guard Seeds.fromEnvironment == nil else { return }
     for subject in [
       "prepares", "executes", "times out", "starts", "lost", "has not", "arrow", "wait",
     ] {
-      #expect(counts[subject, default: 0] > 5, "\(subject)")
+      #expect(counts[subject, default: 0] > Sweep.threshold(5), "\(subject)")
     }
   }
 
@@ -75,6 +70,19 @@ import Testing
     var isTrue = true
     RoundJudge(history, since: 3) { isTrue = isTrue && $1 }.checkSentence(sentence)
     #expect(!isTrue)
+  }
+
+  @Test func `a sentence counts the rounds that were folded into it`() throws {
+    var history = History(Configuration(scheme: .ideal))
+    try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
+    let rounds: [Round] = try (0..<2).map { _ in
+      let round = try #require(history.round(after: history.step))
+      try history.perform(.next(.round))
+      return round
+    }
+    let single: String = RoundFormatter(rounds[1], in: history).sentences[0]
+    let folded: String = RoundFormatter(rounds[1].folding(rounds[0]), in: history).sentences[0]
+    #expect(!single.contains("rounds later") && folded.hasPrefix("2 rounds later, "))
   }
 
   @Test func `the stops are the same in both directions across a block of a long run`() throws {

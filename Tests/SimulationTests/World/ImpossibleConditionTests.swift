@@ -55,7 +55,7 @@ import Testing
 
   @Test func `a condition rejected as impossible never holds in a random run`() {
     var (rejectedCount, trueCount) = (0, 0)
-    for seed in Seeds.shard(0, of: 1, seedCount: 60) {
+    for seed in Seeds.sweep(1...60) {
       var randomRun = RandomWalk(seed: seed, mixed: seed % 2 == 0)
       randomRun.runToCompletion()
       let ruleConditions = Rule.allCases.flatMap { rule -> [Condition] in
@@ -75,7 +75,7 @@ import Testing
         )
       }
     }
-    #expect(rejectedCount > 100 && trueCount > 100)
+    #expect(rejectedCount > Sweep.threshold(100) && trueCount > Sweep.threshold(100))
   }
 
   @Test

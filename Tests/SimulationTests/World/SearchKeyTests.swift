@@ -25,14 +25,12 @@ import Testing
     return world
   }
 
-  @Test(arguments: 0..<2)
-  func `two states have the same hash if and only if they are equivalent`(
-    part: Int
-  )
+  @Test
+  func `two states have the same hash if and only if they are equivalent`()
     throws
   {
     var (transitionCount, revisitCount) = (0, 0)
-    for seed in Seeds.shard(part, of: 2, seedCount: 12) {
+    for seed in Seeds.sweep(1...12) {
       // Keep two copies of each state to detect a stale cache. The `cached` copy is hashed after
       // every delivery, which fills its cache. The `uncached` copy is always hashed from scratch.
       let initialWorld = try worldUnderLoad(seed)
@@ -71,7 +69,7 @@ import Testing
     // lead to an already visited state.
     if Seeds.fromEnvironment == nil {
       #expect(
-        revisitCount * 5 > transitionCount && transitionCount > 1_000,
+        revisitCount * 5 > transitionCount && transitionCount > Sweep.threshold(2_000),
         "\(revisitCount) of \(transitionCount)")
     }
   }

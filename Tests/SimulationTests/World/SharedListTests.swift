@@ -7,10 +7,10 @@ import Testing
 /// Tests the collections whose copies share storage, by comparing their behaviour with that of
 /// plain arrays.
 @Suite struct `Collections with shared storage` {
-  private static let runCount = 40
+  private static let runCount: UInt64 = 40
 
   @Test func `a ChunkedList and its copies behave like independent arrays`() {
-    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
+    for seed in Seeds.sweep(1...Self.runCount) {
       var random = SplitMix64(seed)
       var pairs = [(list: ChunkedList<Int>(), reference: [Int]())]
       for iteration in 0..<4_000 {
@@ -35,7 +35,7 @@ import Testing
 
   @Test func `a DigestList ignores duplicates and keeps insertion order`() {
     let digests = (0..<3_000).map { Digest(of: [UInt8($0 & 255), UInt8($0 >> 8)]) }
-    for seed in Seeds.shard(0, of: 1, seedCount: 4) {
+    for seed in Seeds.sweep(1...4) {
       var random = SplitMix64(seed)
       var (list, reference) = (DigestList(), [Digest]())
       // A copy taken during the run must not be affected by later insertions.
@@ -62,7 +62,7 @@ import Testing
     let signers = [0, 1].map {
       Signer(owner: $0 == 0 ? .client(alice) : .replica(r0), seed: 1, scheme: .ideal)
     }
-    for seed in Seeds.shard(0, of: 1, seedCount: Self.runCount) {
+    for seed in Seeds.sweep(1...Self.runCount) {
       var random = SplitMix64(seed)
       func randomInteger(below bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
       var (log, reference) = (ClientRequestLog(), ReferenceRequestLog())

@@ -74,9 +74,9 @@ import Testing
     return (history, worlds)
   }
 
-  @Test(arguments: 0..<4)
-  func `revisiting a step gives an equal state and the same hash`(part: Int) throws {
-    for seed in Seeds.shard(part, of: 4, seedCount: 12) {
+  @Test
+  func `revisiting a step gives an equal state and the same hash`() throws {
+    for seed in Seeds.sweep(1...12) {
       var (history, worlds) = try randomHistory(seed, rounds: 40)
       guard worlds.count == history.end + 1 else {
         fail("\(worlds.count) worlds of \(history.end) steps", seed)
@@ -102,12 +102,12 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<4)
-  func `simulation states with the same hash have the same replicas, messages and timers`(part: Int)
+  @Test
+  func `simulation states with the same hash have the same replicas, messages and timers`()
     throws
   {
     var (stepCount, repeatedHashCount) = (0, 0)
-    for seed in Seeds.shard(part, of: 4, seedCount: 24) {
+    for seed in Seeds.sweep(1...24) {
       let worlds = try randomHistory(seed, rounds: 90).worlds
       stepCount += worlds.count
       var firstStepByHash: [StateHash: Int] = [:]
@@ -129,7 +129,7 @@ import Testing
     // Most steps change the state, so fewer than 10% of the steps should repeat an earlier hash.
     if Seeds.fromEnvironment == nil {
       #expect(
-        stepCount > 1_000 && repeatedHashCount * 10 < stepCount,
+        stepCount > Sweep.threshold(4_000) && repeatedHashCount * 10 < stepCount,
         "\(repeatedHashCount) of \(stepCount)")
     }
   }

@@ -32,7 +32,7 @@ import Testing
     rethrows
   {
     let alphabet = Self.printableScalars + Self.controlReplacements.keys.sorted()
-    for seed in Seeds.shard(0, of: 1, seedCount: 300) {
+    for seed in Seeds.sweep(1...300) {
       var randomSource = RandomSource(seed)
       let scalars = (0..<randomSource.integerBelow(16)).map { _ in
         randomSource.randomElement(of: alphabet)

@@ -80,7 +80,7 @@ import Testing
     let validJSON = Array(
       #"{"step":12,"a":[-1.50e+3,true,null,{"b":"\u00e9\ud83d\ude00\n你"}]}"#.utf8)
     var parsedCount = 0
-    for seed in Seeds.shard(0, of: 1, seedCount: 1_000) {
+    for seed in Seeds.sweep(1...1_000) {
       var (randomSource, bytes) = (RandomSource(seed), validJSON)
       for _ in 0...randomSource.integerBelow(3) {
         let index = randomSource.integerBelow(bytes.count)
@@ -95,6 +95,7 @@ import Testing
       parsedCount += 1
       if try read(value.text) != value { fail("\(value.text) changes when it is read", seed) }
     }
-    #expect(Seeds.fromEnvironment != nil || (50..<900).contains(parsedCount))
+    guard Seeds.fromEnvironment == nil else { return }
+    #expect(parsedCount > Sweep.threshold(50) && parsedCount < Sweep.count(900))
   }
 }

@@ -287,17 +287,18 @@ import Testing
     return (lines + sometimes(name)).joined(separator: "\n")
   }
 
-  @Test(arguments: [
-    ("01", "crash R0"), ("02", "crash R0"), ("03", "drop REQUEST bob>R0"),
-    ("06", "fire R1 view-change"), ("09", "restart R2"), ("10", "cut R3>*"), ("14", "crash R0"),
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      ("01", "crash R0"), ("02", "crash R0"), ("03", "drop REQUEST bob>R0"),
+      ("06", "fire R1 view-change"), ("09", "restart R2"), ("10", "cut R3>*"), ("14", "crash R0"),
+    ]))
   func `generated text never changes a grade silently`(name: String, wrongAnswer: String) throws {
     let exercise = try Self.exercise(name)
     let solution = exercise.assignment.solution.map(\.text)
     let wrongPoints = exercise.grade(wrongAnswer).points
     #expect(wrongPoints < exercise.grade(solution.joined(separator: "\n")).points)
     var certainCount = 0
-    for seed in Seeds.shard(0, of: 1, seedCount: 25) {
+    for seed in Seeds.sweep(1...25, atLeast: 10) {
       var random = SplitMix64(seed)
       let (right, wrong) = (decorate(solution, &random), decorate([wrongAnswer], &random))
       let (rightGrade, wrongGrade) = (exercise.grade(right), exercise.grade(wrong))
@@ -335,7 +336,7 @@ import Testing
       "same for the other one", "and R2", "Now do it to bob", "Make that node go away.", "twice",
       "Trenne die Verbindung", "the rest is as in class",
     ]
-    for seed in Seeds.shard(0, of: 1, seedCount: 8) {
+    for seed in Seeds.sweep(1...8) {
       var random = SplitMix64(seed)
       func pick(_ texts: [String]) -> String {
         texts[Int.random(in: texts.indices, using: &random)]

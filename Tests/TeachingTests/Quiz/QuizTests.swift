@@ -15,10 +15,10 @@ import Testing
     return walk.world
   }
 
-  @Test(arguments: 0..<4)
-  func `quiz answers match an independent computation in a thousand random states`(part: Int) {
+  @Test
+  func `quiz answers match an independent computation in random states`() {
     var countsByKind: [QuizKind: Int] = [:]
-    for seed in Seeds.shard(part, of: 4, seedCount: 1_000) {
+    for seed in Seeds.sweep(1...1_000) {
       let world = Self.world(seed)
       var quiz = Quiz(seed: seed)
       for _ in 0..<12 {
@@ -61,8 +61,8 @@ import Testing
       }
     }
     if Seeds.fromEnvironment == nil {
-      for kind in QuizKind.allCases where countsByKind[kind, default: 0] < 3 {
-        Issue.record("\(kind) was asked \(countsByKind[kind, default: 0]) times in part \(part)")
+      for kind in QuizKind.allCases {
+        #expect(countsByKind[kind, default: 0] > Sweep.threshold(11), "\(kind)")
       }
     }
   }
@@ -72,7 +72,7 @@ import Testing
     throws
   {
     var questionCount = 0
-    for seed in Seeds.shard(0, of: 1, seedCount: 1_000) {
+    for seed in Seeds.sweep(1...1_000) {
       let world = Self.world(seed)
       var quiz = Quiz(seed: seed, kinds: [.executes])
       guard let item = quiz.next(about: world), let id = item.subject.replica else { continue }
@@ -88,13 +88,13 @@ import Testing
         }
       }
     }
-    #expect(questionCount > 10 || Seeds.fromEnvironment != nil, "\(questionCount)")
+    #expect(questionCount > Sweep.threshold(10) || Seeds.fromEnvironment != nil, "\(questionCount)")
   }
 
   @Test
   func `the quiz skips questions that do not apply when a PBFT optimisation is enabled`() {
     var askedKinds: Set<QuizKind> = []
-    for seed in Seeds.shard(0, of: 1, seedCount: 200) {
+    for seed in Seeds.sweep(1...200) {
       var walk = RandomWalk(seed: seed, mixed: true)
       let settings = walk.world.settings
       guard settings.hasOptimisations, settings.cluster.hasMinimumSize else { continue }

@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import PBFT
 import Simulation
@@ -6,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Replica panes and rows on the Cluster tab` {
-  @Test(arguments: 4...16)
+  @Test(arguments: Sweep.sample(4..<16) + [16])
   func `the Cluster tab shows every replica and its phase, for 4 to 16 replicas`(
     _ replicaCount: Int
   ) throws {

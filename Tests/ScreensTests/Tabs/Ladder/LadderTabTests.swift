@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Evidence
 import PBFT
@@ -57,7 +58,7 @@ import Testing
     }
   }
 
-  @Test(arguments: [1, 2, 3] as [UInt64])
+  @Test(arguments: Seeds.sweep(1...3))
   func
     `the Ladder tab shows each message on exactly one row, with its delivery status`(
       seed: UInt64
@@ -98,7 +99,7 @@ import Testing
 
   @Test
   func `the Ladder tab's messages match the trace after stepping, rewinding or jumping`() throws {
-    for seed in 4...5 as ClosedRange<UInt64> {
+    for seed in Seeds.sweep(4...5) {
       var fuzzer = try SequenceDiagramFuzzer(seed: seed, steps: 250)
       var driver = try driver(fuzzer.history)
       for _ in 0..<20 {

@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import PBFT
 @testable import Screens
@@ -24,7 +25,7 @@ extension MessageTabTests {
     }
   }
 
-  @Test(arguments: 1...6)
+  @Test(arguments: Seeds.sweep(1...6))
   func `the Message tab correctly reports whether a message arrived, was lost or is in flight`(
     _ seed: UInt64
   ) throws {
@@ -70,7 +71,7 @@ extension MessageTabTests {
     }
   }
 
-  @Test(arguments: [4, 7, 13])
+  @Test(arguments: Sweep.sample([4, 7, 13]))
   func `the Message tab shows the selected message's type on small and large screens`(
     _ replicaCount: Int
   ) throws {

@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Evidence
 import Explanations
@@ -176,7 +177,9 @@ import Testing
     drivers.append(driver)
     // Larger clusters have more votes to draw, so fewer sizes are tried.
     let (columnStride, rowStride) = replicaCount > 7 ? (19, 9) : (11, 5)
-    for columns in stride(from: 0, through: 130, by: columnStride) {
+    for columns in Sweep.sample(
+      stride(from: 0, through: 130, by: columnStride), round: replicaCount)
+    {
       for rows in stride(from: 0, through: 50, by: rowStride) {
         for driver in drivers {
           #expect(driver.render(columns, rows).size == Size(columns: columns, rows: rows))

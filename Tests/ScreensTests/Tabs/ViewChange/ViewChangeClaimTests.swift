@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Evidence
 import GoldenSupport
@@ -118,7 +119,7 @@ import Testing
     throws
   {
     var comparisonCount = 0
-    for seed in UInt64(1)...6 {
+    for seed in Seeds.sweep(1...6, atLeast: 2) {
       var fuzzer = try ViewChangeFuzzer(seed, replicas: replicaCount, usesMACs: true)
       for _ in 0..<5 {
         for _ in 0..<12 { try fuzzer.performRandomCommand() }

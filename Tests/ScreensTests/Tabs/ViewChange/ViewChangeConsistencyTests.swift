@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Evidence
 import PBFT
@@ -14,8 +15,8 @@ import Testing
     ) throws
   {
     var comparisonCounts = (stored: 0, inFlight: 0, refused: 0, late: 0, lost: 0)
-    for seed in 1...25 {
-      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicaCount)
+    for seed in Seeds.sweep(1...25) {
+      var fuzzer = try ViewChangeFuzzer(seed, replicas: replicaCount)
       for round in 0..<60 {
         try fuzzer.performRandomCommand()
         let context = Comment(rawValue: "seed \(seed), n = \(replicaCount), round \(round)")
@@ -62,9 +63,12 @@ import Testing
         }
       }
     }
-    #expect(comparisonCounts.stored > 100 && comparisonCounts.inFlight > 100, "\(comparisonCounts)")
     #expect(
-      comparisonCounts.refused > 0 && comparisonCounts.late > 20 && comparisonCounts.lost > 20,
+      comparisonCounts.stored > Sweep.threshold(100)
+        && comparisonCounts.inFlight > Sweep.threshold(100), "\(comparisonCounts)")
+    #expect(
+      comparisonCounts.refused > 0 && comparisonCounts.late > Sweep.threshold(20)
+        && comparisonCounts.lost > Sweep.threshold(20),
       "\(comparisonCounts)")
   }
 
@@ -102,8 +106,8 @@ import Testing
     _ replicaCount: Int
   ) throws {
     var (correctCount, wrongCount, previewCount) = (0, 0, 0)
-    for seed in 101...140 {
-      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicaCount)
+    for seed in Seeds.sweep(101...140, atLeast: 12) {
+      var fuzzer = try ViewChangeFuzzer(seed, replicas: replicaCount)
       for _ in 0..<60 { try fuzzer.performRandomCommand() }
       let context = Comment(rawValue: "seed \(seed), n = \(replicaCount)")
       let world = fuzzer.world
@@ -137,7 +141,7 @@ import Testing
       }
     }
     #expect(
-      correctCount > 20 && previewCount > 10,
+      correctCount > Sweep.threshold(20) && previewCount > Sweep.threshold(10),
       "\(correctCount) right, \(wrongCount) wrong, \(previewCount) previews")
   }
 
@@ -181,8 +185,8 @@ import Testing
     _ replicaCount: Int
   ) throws {
     var (joinCount, timeoutCount) = (0, 0)
-    for seed in 201...215 {
-      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicaCount)
+    for seed in Seeds.sweep(201...215) {
+      var fuzzer = try ViewChangeFuzzer(seed, replicas: replicaCount)
       for _ in 0..<50 { try fuzzer.performRandomCommand() }
       let context = Comment(rawValue: "seed \(seed), n = \(replicaCount)")
       for view in ViewChangeRecord.views(in: fuzzer.viewChangeEvents).all {
@@ -212,7 +216,9 @@ import Testing
         }
       }
     }
-    #expect(joinCount > 10 && timeoutCount > 10, "\(joinCount) joined, \(timeoutCount) timed out")
+    #expect(
+      joinCount > Sweep.threshold(10) && timeoutCount > Sweep.threshold(10),
+      "\(joinCount) joined, \(timeoutCount) timed out")
   }
 
   @Test(arguments: [4, 7])
@@ -222,8 +228,8 @@ import Testing
     throws
   {
     var statesSeen: Set<String> = []
-    for seed in 301...320 {
-      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicaCount)
+    for seed in Seeds.sweep(301...320, atLeast: 4) {
+      var fuzzer = try ViewChangeFuzzer(seed, replicas: replicaCount)
       for round in 0..<50 {
         try fuzzer.performRandomCommand()
         let context = Comment(rawValue: "seed \(seed), n = \(replicaCount), round \(round)")

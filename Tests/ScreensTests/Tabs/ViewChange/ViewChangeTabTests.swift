@@ -1,3 +1,4 @@
+import SeedSupport
 import Cells
 import Evidence
 import Foundation
@@ -106,8 +107,10 @@ import Testing
     driver.model.finishHistoryScans()
     let table = driver.model.viewChangeTable
     #expect(table.sequences.count > 5 && table.items.count > 200)
-    for (index, item) in table.items.enumerated()
-    where index % 7 == 0 || index > table.items.count - 10 {
+    let items = table.items.enumerated().filter { index, _ in
+      index % 7 == 0 || index > table.items.count - 10
+    }
+    for (_, item) in Sweep.sample(items.reversed()) {
       _ = ViewChangeAction.choose(item).perform(on: &driver.model)
       for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
         let text = driver.render(columns, rows).text
