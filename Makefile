@@ -1,12 +1,18 @@
 # Commands to build, test and install PBFTScope. The README and the manual describe them.
 
-.PHONY: run test build-tests test-one check-api check-client check-exports standalone dist install uninstall bench
-.PHONY: check-rebuild integration-tests module-tests terminal-tests pictures format lint clean
+.PHONY: run test test-long test-one slowest-tests build-tests standalone dist install uninstall bench
+.PHONY: check-api check-client check-exports check-rebuild pictures format lint clean
+.PHONY: screen-tests integration-tests terminal-tests module-tests
 
 # Scripts are started with sh, because a ZIP file of the project may have lost their execute bits.
 
-# These tests mostly wait for a real terminal. In their own process, they do not also wait for a free thread.
+# Each group of tests is one process. The terminal tests mostly wait.
+TEST_GROUPS = screen-tests integration-tests terminal-tests module-tests
 TERMINAL_TESTS = ^(ProgramTests|TerminalTests)
+MAKE_GROUPS = $(MAKE) --no-print-directory --keep-going $(TEST_GROUPS)
+# Tests that run in parallel all end late, which hides both the progress and their own times.
+# On macOS, only one group can run at a time, so its tests stay parallel.
+TEST_OPTIONS = $(if $(filter Linux,$(shell uname -s)),--no-parallel)
 
 PREFIX = /usr/local
 
@@ -26,19 +32,27 @@ build-tests:
 	@sh .ci/set-up swift ncurses sodium tmux
 	@sh .ci/build test > /dev/null
 
-# The groups that wait for other programs start first, so that both cores are busy until the end.
+# Runs every test, with a tenth of each sweep unless PBFT_SCALE gives another percentage.
 test: build-tests
-	@sh .ci/repeat-failures $(MAKE) --no-print-directory --keep-going --jobs=2 \
-	  integration-tests terminal-tests module-tests
+	@sh .ci/report-tests $(MAKE_GROUPS) --jobs=4
+
+test-long: build-tests
+	@PBFT_SCALE=100 sh .ci/report-tests $(MAKE_GROUPS) --jobs=4
+
+slowest-tests: build-tests
+	@sh .ci/report-tests --slowest $(MAKE_GROUPS) --jobs=2 TEST_OPTIONS=--no-parallel
+
+screen-tests:
+	@sh .ci/test --filter '^ScreensTests' $(TEST_OPTIONS)
 
 integration-tests:
-	@sh .ci/test --filter '^IntegrationTests'
+	@sh .ci/test --filter '^IntegrationTests' $(TEST_OPTIONS)
 
 module-tests:
-	@sh .ci/test --skip '^IntegrationTests|$(TERMINAL_TESTS)'
+	@sh .ci/test --skip '^ScreensTests|^IntegrationTests|$(TERMINAL_TESTS)' $(TEST_OPTIONS)
 
 terminal-tests:
-	@sh .ci/test --filter '$(TERMINAL_TESTS)'
+	@sh .ci/test --filter '$(TERMINAL_TESTS)' $(TEST_OPTIONS)
 
 # Runs the matching tests of one target, in an unoptimised build that recompiles only the changed files.
 # Example: make test-one TARGET=PBFTTests FILTER='stale timer'

@@ -13,3 +13,31 @@ make_scratch() {
   scratch=$(mktemp -d)
   trap 'rm -rf "$scratch"' EXIT
 }
+
+# Shows what the caller's function `progress` prints, until stop_progress. It needs $scratch.
+# On a terminal, one line is kept up to date. Elsewhere, a change is printed, at most every $1 seconds.
+start_progress() {
+  touch "$scratch/in-progress"
+  show_progress "$1" &
+}
+
+stop_progress() {
+  rm "$scratch/in-progress"
+  wait
+}
+
+show_progress() {
+  start=$(date +%s) line='' shown='' shown_at=0
+  while sleep 1 && [ -e "$scratch/in-progress" ]; do
+    seconds=$(($(date +%s) - start))
+    # Finding the progress takes time from the work itself.
+    if [ "$seconds" -lt 10 ] || [ $((seconds % 3)) = 0 ]; then line=$(progress); fi
+    if [ -t 2 ]; then
+      printf '\r%-79.79s\r' "pbftscope: $seconds s, $line" >&2
+    elif [ "$line" != "$shown" ] && [ $((seconds - shown_at)) -ge "$1" ]; then
+      say "$seconds s, $line"
+      shown=$line shown_at=$seconds
+    fi
+  done
+  if [ -t 2 ]; then printf '\r%79s\r' '' >&2; fi
+}

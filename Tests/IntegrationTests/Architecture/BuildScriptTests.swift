@@ -107,19 +107,57 @@ struct `The build scripts on other systems` {
     #expect(result.calls.contains("Library/Developer/Frameworks") == needsPaths)
   }
 
-  @Test func `make test ends with the failures of an earlier group`() throws {
+  /// Mocks a test program that passes one test, and then runs `ending` in one of the groups.
+  private func mockTests(ending: String = ":") throws {
     try mockSwift("6.4")
-    try mock("pbftscopePackageTests.xctest", "echo passed")
-    let line = "make --old-file=build-tests test"
-    let passing = try run(line)
-    #expect(passing.status == 0 && passing.output == "passed\npassed\npassed\n", "\(passing)")
     try mock(
       "pbftscopePackageTests.xctest",
-      "case $4 in ^IntegrationTests) echo 'Test A recorded an issue'; exit 1 ;; esac; echo passed")
-    let failing = try run(line)
-    let end = try #require(failing.output.split(separator: "passed\n").last)
-    #expect(failing.status != 0 && end.contains("failures:\nTest A recorded an issue"), "\(end)")
-    #expect(end.contains("integration-tests] Error"))
+      """
+      echo "✔ Test \\"scale ${PBFT_SCALE-unset}\\" passed after ${#4}.5 seconds."
+      case $4 in ^IntegrationTests) \(ending) ;; esac
+      echo '✔ Test run with 1 test passed after 99 seconds.'
+      """)
+  }
+
+  @Test(arguments: [("test", "unset"), ("test-long", "100")])
+  func `passing tests print only their closing lines, and the rest goes to a log`(
+    target: String, scale: String
+  ) throws {
+    try mockTests()
+    let result = try run("make --old-file=build-tests \(target)")
+    let closingLine = "✔ Test run with 1 test passed after 99 seconds.\n"
+    #expect(result.status == 0)
+    #expect(
+      result.output == String(repeating: closingLine, count: 4)
+        + "pbftscope: the full log is in .build-test/test.log\n")
+    let log = try scratch.text(of: "a copy/.build-test/test.log")
+    #expect(log.ranges(of: "\"scale \(scale)\" passed").count == 4, "\(log)")
+  }
+
+  @Test(arguments: [false, true])
+  func `make test prints a failure or a crash with its details, and runs the other groups`(
+    crashes: Bool
+  ) throws {
+    // As an argument, this text would be logged and taken for a real failure.
+    let failure =
+      crashes
+      ? "A.swift:1: Fatal error: wrong\nthe backtrace"
+      : "✘ Test \"A\" recorded an issue at A.swift:1:1: wrong\n↳ the screen"
+    try mockTests(ending: "printf '%s\\n' '\(failure)'; exit 1")
+    let result = try run("make --old-file=build-tests test")
+    #expect(result.status != 0 && !result.output.contains("scale"), "\(result.output)")
+    for text in [failure, "integration-tests] Error", "the tests failed"] {
+      #expect(result.output.contains(text), "\(result.output)")
+    }
+    #expect(result.output.ranges(of: "Test run with").count == 3)
+  }
+
+  @Test func `make slowest-tests runs one test at a time, and lists the slowest first`() throws {
+    try mockTests()
+    let result = try run("make --old-file=build-tests slowest-tests")
+    let seconds = result.output.matches(of: #/([\d.]+) s  "scale/#).compactMap { Double($0.1) }
+    #expect(seconds.count == 4 && seconds == seconds.sorted(by: >), "\(result.output)")
+    #expect(result.calls.ranges(of: "--no-parallel").count == 4)
   }
 
   @Test func `without static libraries, installing links dynamically and packing stops`() throws {
