@@ -4,6 +4,27 @@ permissions:
   contents: read
 
 jobs:
+  checks:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    container:
+      image: swift:6.3.1-jammy
+      options: --init
+    steps:
+      - run: apt-get update && apt-get install -y make
+      - uses: actions/checkout@v5
+        with:
+          # The API check builds the last release.
+          fetch-depth: 0
+      # The linters that Ubuntu lacks come from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: git config --global safe.directory "$GITHUB_WORKSPACE"
+      - run: make lint
+      - run: make check-api
+
   ubuntu:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
@@ -24,7 +45,7 @@ jobs:
 
   release:
     if: github.ref_type == 'tag'
-    needs: ubuntu
+    needs: [checks, ubuntu]
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     permissions:
