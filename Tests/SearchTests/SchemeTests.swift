@@ -23,9 +23,10 @@ import Testing
         if message.keyEpoch ?? 0 == 0 { sampleMessages[message.kind] = message }
       }
     }
+    for message in sampleMessages.values { checkVerification(of: message) }
+    guard Seeds.fromEnvironment == nil else { return }
     #expect(badSignatureCount > Sweep.threshold(20))
     #expect(Set(sampleMessages.keys) == Set(Message.Kind.all(in: .pbft)))
-    for message in sampleMessages.values { checkVerification(of: message) }
   }
 
   /// Signs `message` in four ways, and checks which signatures are valid.

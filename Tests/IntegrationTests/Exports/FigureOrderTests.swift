@@ -86,6 +86,7 @@ import Testing
     for seed in Seeds.sweep(1...40) {
       separatedPairCount += try checkOrder(Self.randomRun(seed: seed), options)
     }
+    guard Seeds.fromEnvironment == nil else { return }
     #expect(separatedPairCount > Sweep.threshold(19))
   }
 

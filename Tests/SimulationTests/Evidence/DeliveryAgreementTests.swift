@@ -51,6 +51,7 @@ import Testing
         }
       }
     }
+    guard Seeds.fromEnvironment == nil else { return }
     #expect(
       seenCategories == [.counted, .kept, .rejected, .lost, .notNeeded]
         && bufferedThenProcessedCount > 0)

@@ -47,6 +47,7 @@ import Testing
       }
       _ = try world.perform(.run(.seconds(5)))
     }
+    guard Seeds.fromEnvironment == nil else { return }
     #expect(verdicts.isSuperset(of: [.accepted, .refused, .nothingNew]))
   }
 }

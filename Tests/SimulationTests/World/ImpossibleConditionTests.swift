@@ -75,6 +75,7 @@ import Testing
         )
       }
     }
+    guard Seeds.fromEnvironment == nil else { return }
     #expect(rejectedCount > Sweep.threshold(100) && trueCount > Sweep.threshold(100))
   }
 

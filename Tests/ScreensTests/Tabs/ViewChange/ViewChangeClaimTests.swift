@@ -143,6 +143,7 @@ import Testing
         #expect(text?.contains(#/proof|certificate|signed|signature/#) == false, "\(text ?? "")")
       }
     }
+    guard Seeds.fromEnvironment == nil else { return }
     #expect(comparisonCount > 0)
   }
 }

@@ -63,6 +63,7 @@ import Testing
         }
       }
     }
+    guard Seeds.fromEnvironment == nil else { return }
     #expect(
       comparisonCounts.stored > Sweep.threshold(100)
         && comparisonCounts.inFlight > Sweep.threshold(100), "\(comparisonCounts)")
@@ -140,6 +141,7 @@ import Testing
         }
       }
     }
+    guard Seeds.fromEnvironment == nil else { return }
     #expect(
       correctCount > Sweep.threshold(20) && previewCount > Sweep.threshold(10),
       "\(correctCount) right, \(wrongCount) wrong, \(previewCount) previews")
@@ -216,6 +218,7 @@ import Testing
         }
       }
     }
+    guard Seeds.fromEnvironment == nil else { return }
     #expect(
       joinCount > Sweep.threshold(10) && timeoutCount > Sweep.threshold(10),
       "\(joinCount) joined, \(timeoutCount) timed out")
@@ -271,6 +274,7 @@ import Testing
         }
       }
     }
+    guard Seeds.fromEnvironment == nil else { return }
     #expect(statesSeen.count >= 6, "\(statesSeen.sorted())")
   }
 }
