@@ -8,10 +8,10 @@ import Testing
 
 /// The displayed text must not contradict the cluster's state, whichever rule is disabled.
 @Suite struct `Consistency of displayed text with the cluster's state` {
-  /// The test checks at most one in every `samplingInterval` pairs of scenario and rule, because checking
-  /// them all takes too long.
+  /// The test checks at most one in every `samplingInterval` pairs of scenario and rule, because
+  /// checking them all takes too long.
   ///
-  /// `PBFT_SEED` selects other pairs; the seeds 0 to 15 together cover them all.
+  /// `PBFT_SEED` selects other pairs; at full scale, the seeds 0 to 15 together cover them all.
   static let samplingInterval = 16
   static let sampleOffset = Int(Seeds.fromEnvironment ?? 0)
 

@@ -71,7 +71,7 @@ import Testing
     }
     let tabIndex = Tab.allCases.firstIndex(of: tab) ?? 0
     for columns in Sweep.sample(1...120, round: tabIndex) {
-      // Each tab is tested at a fifth of the sizes. Together, the tabs cover every size.
+      // At full scale, each tab gets a fifth of the sizes, and together they cover every size.
       for rows in 1...50 where (columns + 2 * rows + tabIndex) % 5 == 0 {
         let modelIndex = (columns + rows) % models.count
         let (model, size) = (models[modelIndex], Size(columns: columns, rows: rows))

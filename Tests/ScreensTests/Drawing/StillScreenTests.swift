@@ -24,11 +24,11 @@ struct StillScreenTests {
     run.driver.type(keys)
     var places: [String: (place: String, screen: String)] = [:]
     var movedTabs: Set<Tab> = []
-    let fullRoundCount = Sweep.count(40, atLeast: 6)
-    for round in 0..<(settings == "n=13" ? fullRoundCount / 2 : fullRoundCount) {
+    let usualRoundCount = Sweep.count(40, atLeast: 6)
+    for round in 0..<(settings == "n=13" ? usualRoundCount / 2 : usualRoundCount) {
       if round.isMultiple(of: 2) { run.driver.press(.right) } else { run.advance() }
       // Without quorums, violations appear below the tab.
-      if round == fullRoundCount / 2 { run.driver.command("rule quorum off") }
+      if round == usualRoundCount / 2 { run.driver.command("rule quorum off") }
       run.driver.model.overlay = nil
       for tab in Tab.allCases where !movedTabs.contains(tab) && (tab != .compare || round < 12) {
         var driver = run.driver
