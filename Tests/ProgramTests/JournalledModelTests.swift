@@ -1,10 +1,10 @@
-import SeedSupport
 import Cells
 import Foundation
 import Language
 import PBFT
 import Scenarios
 import Screens
+import SeedSupport
 import Simulation
 import Testing
 import TmuxSupport

@@ -1,9 +1,9 @@
-import SeedSupport
 import ArgumentParser
 import Cells
 import Foundation
 import Language
 import PBFT
+import SeedSupport
 import Simulation
 import Testing
 import TmuxSupport

@@ -1,5 +1,5 @@
-import SeedSupport
 import Cells
+import SeedSupport
 @testable import Screens
 import Testing
 import TmuxSupport

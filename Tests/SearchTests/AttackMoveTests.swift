@@ -1,8 +1,8 @@
-import SeedSupport
 import AttackExplanations
 import Explanations
 import Language
 import PBFT
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,6 +1,6 @@
-import SeedSupport
 import PBFT
 import Search
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,6 +1,6 @@
-import SeedSupport
 import Foundation
 import GoldenSupport
+import SeedSupport
 import Testing
 import TmuxSupport
 

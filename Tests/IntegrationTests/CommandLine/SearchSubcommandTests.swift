@@ -1,9 +1,9 @@
-import SeedSupport
 import FileFormats
 import Language
 import PBFT
 import Scenarios
 import Search
+import SeedSupport
 import Simulation
 import Testing
 

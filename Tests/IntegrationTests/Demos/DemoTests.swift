@@ -1,7 +1,7 @@
-import SeedSupport
 import FileFormats
 import Language
 import Scenarios
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,9 +1,9 @@
-import SeedSupport
-import Search
 import Foundation
 import Language
 import PBFT
 import Screens
+import Search
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,5 +1,5 @@
-import SeedSupport
 import Foundation
+import SeedSupport
 import Testing
 
 @Suite struct `Input is never misread or lost silently` {

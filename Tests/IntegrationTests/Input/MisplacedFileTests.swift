@@ -1,5 +1,5 @@
-import SeedSupport
 import Foundation
+import SeedSupport
 import Testing
 
 /// Passes PBFTScope's own output files to commands that expect another kind of file.

@@ -1,9 +1,9 @@
-import SeedSupport
 import FileFormats
 import Foundation
 import Language
 import PBFT
 import Scenarios
+import SeedSupport
 import Simulation
 import Testing
 

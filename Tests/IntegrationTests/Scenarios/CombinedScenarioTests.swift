@@ -1,9 +1,9 @@
-import SeedSupport
 import Evidence
 import Explanations
 import Language
 import PBFT
 import Scenarios
+import SeedSupport
 import Simulation
 import Testing
 import TmuxSupport

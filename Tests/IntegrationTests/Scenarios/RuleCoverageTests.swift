@@ -1,10 +1,10 @@
-import SeedSupport
 import Evidence
 import Explanations
 import Foundation
 import GoldenSupport
 import PBFT
 import Search
+import SeedSupport
 import Simulation
 import Testing
 

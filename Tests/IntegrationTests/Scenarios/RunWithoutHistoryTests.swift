@@ -1,7 +1,7 @@
-import SeedSupport
 import Language
 import PBFT
 import Scenarios
+import SeedSupport
 import Simulation
 import Testing
 

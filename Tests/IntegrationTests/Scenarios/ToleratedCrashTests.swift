@@ -1,10 +1,10 @@
-import SeedSupport
 import Evidence
 import Explanations
 import Language
 import PBFT
 import Scenarios
 import Search
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,8 +1,8 @@
-import SeedSupport
 import Cells
 import Foundation
 import Language
 import Screens
+import SeedSupport
 import Simulation
 import Testing
 

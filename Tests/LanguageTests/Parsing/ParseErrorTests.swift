@@ -1,8 +1,8 @@
-import SeedSupport
 import Language
 import PBFT
 import Scenarios
 import Search
+import SeedSupport
 import Simulation
 import Testing
 

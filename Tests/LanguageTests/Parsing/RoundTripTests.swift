@@ -1,6 +1,6 @@
-import SeedSupport
 import Language
 import PBFT
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,8 +1,8 @@
-import SeedSupport
 import Language
 import PBFT
 import PromptLanguage
 import Scenarios
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,5 +1,5 @@
-import SeedSupport
 import PBFT
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,7 +1,7 @@
-import SeedSupport
 import Language
 import PBFT
 import PromptLanguage
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,8 +1,8 @@
-import SeedSupport
 import Foundation
 import Language
 import PBFT
 import PromptLanguage
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,5 +1,5 @@
-import SeedSupport
 import Language
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,10 +1,10 @@
-import SeedSupport
 import Cells
 import GoldenSupport
 import Language
-import PromptLanguage
 import PBFT
+import PromptLanguage
 import Scenarios
+import SeedSupport
 import Simulation
 import Testing
 

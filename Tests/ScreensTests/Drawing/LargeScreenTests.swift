@@ -1,7 +1,7 @@
-import SeedSupport
 import Cells
 import Evidence
 import PBFT
+import SeedSupport
 import Simulation
 import Testing
 

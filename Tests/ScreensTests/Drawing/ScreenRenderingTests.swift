@@ -1,8 +1,8 @@
-import SeedSupport
 import Cells
 import Language
 import PBFT
 import Screens
+import SeedSupport
 import Simulation
 import Testing
 

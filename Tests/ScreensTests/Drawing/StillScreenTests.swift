@@ -1,9 +1,9 @@
-import SeedSupport
 import Cells
 import Evidence
 import Explanations
 import Language
 import PBFT
+import SeedSupport
 import Simulation
 import Testing
 

@@ -1,7 +1,7 @@
-import SeedSupport
 import Cells
 import PBFT
 import Screens
+import SeedSupport
 import Simulation
 import Testing
 

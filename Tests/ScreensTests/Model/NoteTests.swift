@@ -1,7 +1,7 @@
-import SeedSupport
 import Cells
 import Language
 import PBFT
+import SeedSupport
 @testable import Screens
 import Simulation
 import Testing

@@ -1,8 +1,8 @@
-import SeedSupport
 import Cells
 import Language
 import PBFT
 import Scenarios
+import SeedSupport
 import Simulation
 import Testing
 

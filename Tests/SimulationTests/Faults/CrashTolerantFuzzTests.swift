@@ -1,7 +1,7 @@
-import SeedSupport
 import CrashTolerant
 import PBFT
 import Search
+import SeedSupport
 @testable import Simulation
 import Testing
 

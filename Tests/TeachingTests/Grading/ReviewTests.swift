@@ -1,8 +1,8 @@
 import Foundation
 import Language
+import PBFT
 import Scenarios
 import SeedSupport
-import PBFT
 import Simulation
 import Teaching
 import Testing

@@ -1,6 +1,6 @@
-import SeedSupport
 import Cells
 import PBFT
+import SeedSupport
 import Simulation
 import Testing
 

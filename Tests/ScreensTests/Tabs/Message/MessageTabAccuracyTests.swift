@@ -1,6 +1,6 @@
-import SeedSupport
 import Cells
 import PBFT
+import SeedSupport
 @testable import Screens
 import Simulation
 import Testing

@@ -1,8 +1,8 @@
-import SeedSupport
 import Cells
 import Evidence
 import Explanations
 import PBFT
+import SeedSupport
 @testable import Screens
 import Simulation
 import Testing

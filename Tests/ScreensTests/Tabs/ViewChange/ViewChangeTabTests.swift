@@ -1,8 +1,8 @@
-import SeedSupport
 import Cells
 import Evidence
 import Foundation
 import PBFT
+import SeedSupport
 import Simulation
 import Testing
 
