@@ -54,14 +54,9 @@ module-tests:
 terminal-tests:
 	@sh .ci/test --filter '$(TERMINAL_TESTS)' $(TEST_OPTIONS)
 
-# Runs the matching tests of one target, in an unoptimised build that recompiles only the changed files.
-# Example: make test-one TARGET=PBFTTests FILTER='stale timer'
+# Example: make test-one TARGET=SimulationTests FILTER='state transfer'
 test-one:
-	@[ -d "Tests/$(TARGET)" ] && echo "$(TARGET)" | grep -q 'Tests$$' || \
-	  { echo "pbftscope: set TARGET to one of:" $(notdir $(wildcard Tests/*Tests)) >&2; exit 2; }
-	@sh .ci/set-up swift ncurses sodium tmux
-	@SWIFT_BACKTRACE=interactive=no swift test --scratch-path .build/test-one -Xswiftc -Onone --disable-xctest \
-	  --filter "^$(TARGET)\..*($${FILTER:-.})"
+	@sh .ci/test-one "$${TARGET-}" "$${FILTER-}"
 
 # Each of these scripts says what it checks, and installs what it needs.
 check-api check-client check-exports check-rebuild:

@@ -160,6 +160,41 @@ struct `The build scripts on other systems` {
     #expect(result.calls.ranges(of: "--no-parallel").count == 4)
   }
 
+  private func runTestOne(_ variables: String, testCount: Int = 1, status: Int = 0) throws -> (
+    status: Int32, output: String, calls: String
+  ) {
+    for tool in ["tmux", "pgrep"] { try mock(tool) }
+    try mockSwift("6.4")
+    try mock(
+      "pbftscopePackageTests.xctest",
+      "echo 'Test run with \(testCount) tests ended.'; exit \(status)")
+    try scratch.createFiles(["calls": ""])
+    return try run("sh -c \"mkdir -p Tests/ATests Tests/BTests; make test-one \(variables)\"")
+  }
+
+  @Test func `make test-one runs the matching tests in a debug build`() throws {
+    let result = try runTestOne("TARGET=ATests FILTER='a b|c'")
+    #expect(result.status == 0 && result.output.contains("1 tests ended"), "\(result.output)")
+    for call in [
+      "swift build --build-tests -c debug", #"swift-testing --filter ^ATests\..*(a b|c)"#,
+    ] {
+      #expect(result.calls.contains(call), "\(result.calls)")
+    }
+  }
+
+  @Test func `make test-one fails if a test fails, or if none matches`() throws {
+    let failed = try runTestOne("TARGET=ATests", status: 1)
+    #expect(failed.status != 0 && failed.output.contains("the tests failed"))
+    let empty = try runTestOne("TARGET=ATests FILTER=x", testCount: 0)
+    #expect(empty.status != 0 && empty.output.contains("no test of ATests matches 'x'"))
+  }
+
+  @Test(arguments: ["", "TARGET=A"])
+  func `make test-one lists the targets if it is not given one`(variables: String) throws {
+    let result = try runTestOne(variables)
+    #expect(result.status != 0 && result.output.contains("set TARGET to one of: ATests BTests\n"))
+  }
+
   @Test func `without static libraries, installing links dynamically and packing stops`() throws {
     try mockSwift("6.4")
     try mock("swiftc", #"mkdir -p swift_static; echo '"runtimeResourcePath": "swift"'"#)
