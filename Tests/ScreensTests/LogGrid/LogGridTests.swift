@@ -85,6 +85,15 @@ struct LogGridTests {
       row[1]?.sequences == 1...100 && row[150]?.sequences == 150...150 && row[300]?.marks == "]")
   }
 
+  @Test func aSingleOmittedSequenceNumberCountsAsACut() throws {
+    var driver = try ScreenDriver("", "run until R1 prepared 1")
+    driver.model.cursor.sequence = SequenceNumber(3)
+    let axes = (1...20).map { LogAxis(driver.scene, width: $0, isCompact: true) }
+    let axisWithoutSeq2 = try #require(
+      axes.first { $0.columns.map(\.column.sequences.upperBound.number) == [1, 3] })
+    #expect(axisWithoutSeq2.isCut(after: 0))
+  }
+
   @Test func aLaggingReplicaKeepsItsStatusOnANarrowScreen() throws {
     var driver = try lagging()
     driver.resize(64, 24)
