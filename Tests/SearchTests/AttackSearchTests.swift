@@ -38,16 +38,15 @@ import Testing
     #expect(try world.replayAndVerify(attack) == byzantineCount)
   }
 
-  @Test(
-    arguments: Sweep.sample([
-      ("", ["request alice put x 1", "run until R1 prepared 1"]),
-      ("", ["load 300ms", "run 5s"]), ("without=active", ["load 20ms", "run 200ms"]),
-      ("", ["request alice put x 1", "crash R0", "run until R1 changing 1"]),
-      ("", ["partition R0 R1 | R2 R3", "request alice put x 1", "run 3s"]),
-      ("clients=1", ["request alice put x 1", "run 1s"]),
-      ("auth=macs primaries=random", ["request alice put x 1", "run 1s"]),
-      ("spare=1", ["request admin members 0: +R4", "run 5s"]),
-    ]))
+  @Test(arguments: [
+    ("", ["request alice put x 1", "run until R1 prepared 1"]),
+    ("", ["load 300ms", "run 5s"]), ("without=active", ["load 20ms", "run 200ms"]),
+    ("", ["request alice put x 1", "crash R0", "run until R1 changing 1"]),
+    ("", ["partition R0 R1 | R2 R3", "request alice put x 1", "run 3s"]),
+    ("clients=1", ["request alice put x 1", "run 1s"]),
+    ("auth=macs primaries=random", ["request alice put x 1", "run 1s"]),
+    ("spare=1", ["request admin members 0: +R4", "run 5s"]),
+  ])
   func `the attack search can start in the middle of a run`(settings: String, lines: [String])
     throws
   {
@@ -133,19 +132,23 @@ import Testing
     try world.replayAndVerify(#require(world.search().attack))
   }
 
-  @Test func `running the attack search in parallel or incrementally does not change its result`()
-    throws
-  {
+  /// Both seeds find their attack in the third batch, but that of seed 6 is quicker to minimise.
+  @Test(arguments: Sweep.sample([6, 1] as [UInt64]))
+  func `running the attack search in parallel or incrementally does not change its result`(
+    seed: UInt64
+  ) throws {
     let world = try playScenario("without=highest-view").world
-    let singleJobSearch = try world.search()
+    let singleJobSearch = try world.search(seed: seed)
     let attack = try #require(singleJobSearch.attack)
     #expect(attack.attemptNumber > 2 * AttackPlanBatch.size)
-    var incrementalSearch = try AttackSearch(for: attack.goal, from: world, limits: SearchLimits())
+    var incrementalSearch = try AttackSearch(
+      for: attack.goal, from: world, limits: SearchLimits(seed: seed))
     while !incrementalSearch.isOver { incrementalSearch.advanceSearch() }
-    for otherSearch in [try world.search(jobs: 2), try world.search(jobs: 7), incrementalSearch] {
+    let parallelSearches = try [2, 7].map { try world.search(seed: seed, jobs: $0) }
+    for otherSearch in parallelSearches + [incrementalSearch] {
       #expect(otherSearch.attack == attack && otherSearch.planCount == singleJobSearch.planCount)
     }
-    #expect(try world.search(seed: 2).attack != attack)
+    #expect(try world.search(seed: 5).attack != attack)
   }
 
   @Test func `a search split into shards does the same total work as an undivided search`() throws {

@@ -2,7 +2,6 @@ import AttackExplanations
 import Explanations
 import Language
 import PBFT
-import SeedSupport
 import Simulation
 import Testing
 
@@ -22,10 +21,9 @@ import Testing
     return analysis
   }
 
-  @Test(
-    arguments: Sweep.sample([
-      ("", 2, "prepared"), ("protocol=vr", 1, "logged"), ("protocol=paxos", 1, "accepted"),
-    ]))
+  @Test(arguments: [
+    ("", 2, "prepared"), ("protocol=vr", 1, "logged"), ("protocol=paxos", 1, "accepted"),
+  ])
   func `with every rule enabled, a fork needs more Byzantine replicas`(
     settings: String, count: Int, phase: String
   ) throws {

@@ -2,7 +2,6 @@ import Cells
 import Foundation
 import Language
 import Screens
-import SeedSupport
 import Simulation
 import Testing
 
@@ -52,12 +51,11 @@ import Testing
     #expect(terms.filter { search.matches($0).isEmpty } == [])
   }
 
-  @Test(
-    arguments: Sweep.sample([
-      ("waterm", "9-checkpoints"), ("MAC", "35-why-macs"), ("3f+1", "6-why-3f-1"),
-      ("Why 3f + 1?", "6-why-3f-1"), ("HotStuff", "42-certificates-and-locks"),
-      ("lesson 15", "15-back-off"), ("what if", "5-what-if"), ("5-what-if", "5-what-if"),
-    ]))
+  @Test(arguments: [
+    ("waterm", "9-checkpoints"), ("MAC", "35-why-macs"), ("3f+1", "6-why-3f-1"),
+    ("Why 3f + 1?", "6-why-3f-1"), ("HotStuff", "42-certificates-and-locks"),
+    ("lesson 15", "15-back-off"), ("what if", "5-what-if"), ("5-what-if", "5-what-if"),
+  ])
   func `the Start tab and the demos command put the same lesson first`(query: String, name: String)
     throws
   {
