@@ -17,11 +17,11 @@ extension ProgramInTerminal {
         .map { (String($0.output.1), Int($0.output.2) ?? 0) }
     }
 
-    @Test(arguments: ["Space", "PageDown"])
+    @Test(arguments: [("Space", 0), ("PageDown", 5)])
     func `repeatedly pressing Space or Page Down plays a lesson to its end`(
-      key: String
+      key: String, round: Int
     ) async throws {
-      let lessons = try Self.lessons(round: key.count)
+      let lessons = try Self.lessons(round: round)
       #expect(lessons.count > Sweep.threshold(20))
       let tmux = try Tmux()
       for (name, stopCount) in lessons {

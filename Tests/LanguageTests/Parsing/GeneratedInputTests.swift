@@ -43,8 +43,8 @@ import Testing
     #expect(text.split(separator: " ").count >= 3, "\(input): \(text)")
   }
 
-  @Test(arguments: clusterSetups)
-  func generatedCommandsGiveReadableOutput(cluster: String) throws {
+  @Test(arguments: zip(clusterSetups, clusterSetups.indices))
+  func generatedCommandsGiveReadableOutput(cluster: String, round: Int) throws {
     var (initialModel, generator) = try makeModelAndGenerator(cluster)
     var lines =
       ["in vr,paxos crash R0", "why", "why bob"]
@@ -61,7 +61,7 @@ import Testing
         lines.map { String($0.prefix { $0 != " " }) }) == []
     )
     _ = initialModel.update(.resize(size))
-    for line in Sweep.sample(lines, round: cluster.count) {
+    for line in Sweep.sample(lines, round: round) {
       var (model, output) = (initialModel, "")
       _ = model.handleLine(line) { output += $0 + " " }
       // Every command must print something, except `note` and `run`. A `run` prints nothing if no

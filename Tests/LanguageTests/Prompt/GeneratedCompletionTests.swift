@@ -172,24 +172,30 @@ private struct CompletionWalk {
     return Set(lists.joined()).filter { $0.count > 1 }.sorted()
   }
 
-  @Test(arguments: clusters)
-  func `every offered completion leads to a valid command`(settings: String) throws {
+  /// The lines of each cluster, which both tests share because they are slow to find.
+  private static let linesOfClusters = Result {
+    try clusters.map { try CompletionWalk($0).distinctLines() }
+  }
+
+  @Test(arguments: zip(clusters, clusters.indices))
+  func `every offered completion leads to a valid command`(settings: String, index: Int) throws {
     let walk = try CompletionWalk(settings)
-    let lines = walk.distinctLines()
+    let lines = try Self.linesOfClusters.get()[index]
     #expect(lines.count > 200)
-    for (line, offers) in Sweep.sample(lines, round: settings.count) {
+    for (line, offers) in Sweep.sample(lines, round: index) {
       let deadEnds = offers.filter { !walk.leadsToCommand(walk.completing(line, with: $0)) }
       #expect(deadEnds == [], "after `\(line)`")
     }
   }
 
-  @Test(arguments: clusters)
-  func `every valid keyword is offered`(settings: String) throws {
+  @Test(arguments: zip(clusters, clusters.indices))
+  func `every valid keyword is offered`(settings: String, index: Int) throws {
     let walk = try CompletionWalk(settings)
+    let lines = try Self.linesOfClusters.get()[index]
     let keywords = try Self.keywords()
     #expect(keywords.count > 200)
     var seen = Set<[String]>()
-    for (line, offers) in Sweep.sample(walk.distinctLines(), round: settings.count)
+    for (line, offers) in Sweep.sample(lines, round: index)
     where (line.isEmpty || line.hasSuffix(" ")) && seen.insert(offers).inserted
       && !walk.leadsToCommand(line + "zzz ")
     {

@@ -10,12 +10,15 @@ import Testing
       lines.filter { $0.first?.isLetter == true }.map { (line: $0, command: command) }
     } + [("crash R0", "crash R0"), ("heal", "heal")]
 
-  @Test(arguments: [
+  private static let listMarkers = [
     "1. ", "2) ", "(3) ", "1: ", "1.", "1 - ", "- ", "* ", "> 1. ", "Step 2: ", "１．",
-  ])
-  func `a list marker does not change the meaning of any wording`(marker: String) throws {
+  ]
+
+  @Test(arguments: zip(listMarkers, listMarkers.indices))
+  func `a list marker does not change the meaning of any wording`(marker: String, round: Int) throws
+  {
     let world = try clusterHistory().world
-    for (line, command) in Sweep.sample(Self.wordings, round: marker.count) {
+    for (line, command) in Sweep.sample(Self.wordings, round: round) {
       #expect((try? canonicalCommands(marker + line, in: world)) == command, "\(line)")
     }
   }

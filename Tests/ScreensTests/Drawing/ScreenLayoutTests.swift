@@ -89,14 +89,18 @@ import Testing
     }
   }
 
-  @Test(arguments: [(200, 60), (300, 100), (60, 18), (60, 100), (300, 18)])
-  func `every tab has a valid layout at extreme screen sizes`(_ columns: Int, _ rows: Int) throws {
-    for replicaCount in Sweep.sample([4, 10, 13], round: (columns + rows) / 2) {
+  private static let extremeSizes = [(200, 60), (300, 100), (60, 18), (60, 100), (300, 18)].map {
+    Size(columns: $0, rows: $1)
+  }
+
+  @Test(arguments: zip(extremeSizes, extremeSizes.indices))
+  func `every tab has a valid layout at extreme screen sizes`(size: Size, round: Int) throws {
+    for replicaCount in Sweep.sample([4, 10, 13], round: round) {
       var randomSource = SeededRandom(seed: UInt64(replicaCount))
       let driver = try RandomScreens.makeDriver(replicas: replicaCount, &randomSource)
       for tab in Tab.allCases {
         let model = RandomScreens.randomisedModel(driver.model, tab, [], &randomSource)
-        expectValidLayout(model, Size(columns: columns, rows: rows), "n=\(replicaCount) \(tab)")
+        expectValidLayout(model, size, "n=\(replicaCount) \(tab)")
       }
     }
   }

@@ -91,14 +91,14 @@ import Testing
     #expect(driver.model.isPromptOpen && driver.shows("is not a phase"))
   }
 
-  @Test(arguments: ScreenshotState.allCases)
+  @Test(arguments: zip(ScreenshotState.allCases, ScreenshotState.allCases.indices))
   func `the Why window has an explanation for every replica and phase`(
-    _ state: ScreenshotState
+    _ state: ScreenshotState, round: Int
   )
     throws
   {
     var driver = try state.driver()
-    for replica in Sweep.sample(0..<4, round: state.rawValue.count) {
+    for replica in Sweep.sample(0..<4, round: round) {
       driver.press(.character(Character(String(replica))), .character("y"))
       driver.press(.up, times: 12)
       for _ in 0..<4 {
