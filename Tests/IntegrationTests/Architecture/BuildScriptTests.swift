@@ -60,10 +60,11 @@ struct `The build scripts on other systems` {
       ))
   }
 
-  @Test func `the tests run with the stack of a thread on macOS`() throws {
+  @Test func `the optimised tests run with the stack of a thread on macOS`() throws {
     try mockSwift("6.4")
     try mock("pbftscopePackageTests.xctest", "ulimit -s")
     #expect(try run("sh -c 'ulimit -S -s 4096; sh .ci/test'").output == "512\n")
+    #expect(try run("sh -c 'ulimit -S -s 4096; sh .ci/test test-one'").output == "4096\n")
   }
 
   @Test(arguments: [
@@ -185,8 +186,11 @@ struct `The build scripts on other systems` {
   @Test func `make test-one fails if a test fails, or if none matches`() throws {
     let failed = try runTestOne("TARGET=ATests", status: 1)
     #expect(failed.status != 0 && failed.output.contains("the tests failed"))
-    let empty = try runTestOne("TARGET=ATests FILTER=x", testCount: 0)
-    #expect(empty.status != 0 && empty.output.contains("no test of ATests matches 'x'"))
+    // Without a match, `swift test` exits with 0, and the test program itself with 69.
+    for status in [0, 69] {
+      let empty = try runTestOne("TARGET=ATests FILTER=x", testCount: 0, status: status)
+      #expect(empty.status != 0 && empty.output.contains("no test of ATests matches 'x'"))
+    }
   }
 
   @Test(arguments: ["", "TARGET=A"])
