@@ -20,6 +20,10 @@ import Testing
         }
         )?.diagramRow
       else { return selectedRows }
+      if selectedRows.contains(where: { $0.position == position }) {
+        Issue.record("Up selects \(position) again")
+        return selectedRows
+      }
       selectedRows.append(diagramRow)
     }
   }
