@@ -7,11 +7,11 @@ extension ProgramInTerminal {
   @Suite struct `Presenting a lesson in a terminal` {
     /// Returns the name and the number of stops of a sample of the lessons, as reported by the
     /// `demos` and `check` commands.
-    private static func lessons(round: Int) throws -> [(name: String, stops: Int)] {
+    private static func lessons(offset: Int) throws -> [(name: String, stops: Int)] {
       let program = "'\(builtProgramPath("pbftscope"))'"
       let names = try runShell("\(program) demos").output.split(separator: "\n")
         .compactMap { $0.split(separator: " ").first }.filter { !$0.contains("/") }
-      let sample = Sweep.sample(names, round: round)
+      let sample = Sweep.sample(names, offset: offset)
       return try runShell("\(program) check \(sample.joined(separator: " "))").output
         .matches(of: #/demos\/(\S+)\.pbft: (\d+) stops/#)
         .map { (String($0.output.1), Int($0.output.2) ?? 0) }
@@ -19,9 +19,9 @@ extension ProgramInTerminal {
 
     @Test(arguments: [("Space", 0), ("PageDown", 5)])
     func `repeatedly pressing Space or Page Down plays a lesson to its end`(
-      key: String, round: Int
+      key: String, offset: Int
     ) async throws {
-      let lessons = try Self.lessons(round: round)
+      let lessons = try Self.lessons(offset: offset)
       #expect(lessons.count > Sweep.threshold(20))
       let tmux = try Tmux()
       for (name, stopCount) in lessons {

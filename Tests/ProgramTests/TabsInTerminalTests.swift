@@ -19,7 +19,7 @@ extension ProgramInTerminal {
       return runningProgram
     }
 
-    @Test(arguments: Sweep.sample([(64, 20), (80, 24), (120, 36)], round: 1))
+    @Test(arguments: Sweep.sample([(64, 20), (80, 24), (120, 36)], offset: 1))
     func `each tab opens with its shortcut and redraws correctly as the user presses keys`(
       columns: Int, rows: Int
     ) async throws {

@@ -7,7 +7,7 @@ import Testing
 @testable import Search
 
 @Suite struct `The automatic search for attacks on the protocol` {
-  @Test(arguments: Sweep.sample(forkRules, round: 1))
+  @Test(arguments: Sweep.sample(forkRules, offset: 1))
   func `the attack search finds an agreement violation when a safety rule is disabled`(
     rule: String
   )

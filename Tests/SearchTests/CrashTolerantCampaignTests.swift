@@ -34,7 +34,7 @@ import Testing
         (.startViewOnce, .vr), (.majority, .vr),
         (.promiseTells, .paxos), (.highestBallotValue, .paxos), (.promiseKept, .paxos),
         (.commitOwnBallot, .paxos), (.promiseDurable, .paxos), (.majority, .paxos),
-      ], round: 1))
+      ], offset: 1))
   func `random runs detect a safety violation when a VR or Multi-Paxos safety rule is disabled`(
     rule: Rule, replicationProtocol: ReplicationProtocol
   ) throws {

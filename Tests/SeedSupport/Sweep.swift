@@ -34,13 +34,13 @@ public enum Sweep {
 
   /// Returns the scaled share of some inputs, evenly spread and in their order.
   ///
-  /// Each `round` chooses other inputs. In nested loops, pass the outer index, so that ten
-  /// consecutive rounds together cover all inputs.
-  public static func sample<Input>(_ inputs: some Sequence<Input>, round: Int = 0) -> [Input] {
+  /// Each `offset` chooses other inputs. In nested loops, pass the outer index, so that ten
+  /// consecutive offsets together cover all inputs.
+  public static func sample<Input>(_ inputs: some Sequence<Input>, offset: Int = 0) -> [Input] {
     let all: [Input] = Array(inputs)
     let sampleCount: Int = min(count(all.count), all.count)
     let indices: [Int] = (0..<sampleCount).map {
-      ($0 * all.count / sampleCount + round) % all.count
+      ($0 * all.count / sampleCount + offset) % all.count
     }
     return indices.sorted().map { all[$0] }
   }

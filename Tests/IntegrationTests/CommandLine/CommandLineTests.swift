@@ -86,7 +86,7 @@ import TmuxSupport
     #expect(result.output.contains("pbftscope run demos/1-normal-case.pbft --plain"))
   }
 
-  @Test(arguments: try Sweep.sample(RepositoryFiles.demos(), round: 3))
+  @Test(arguments: try Sweep.sample(RepositoryFiles.demos(), offset: 3))
   func `running a demo in two separate processes gives identical traces`(demo: String) throws {
     let scratch = try ScratchDirectory()
     let (firstPath, secondPath) = (

@@ -106,7 +106,7 @@ import Testing
     "\(type) \(voteCollector) \(line["view"] ?? "") \(line["sequence"] ?? "") \(line["digest"] ?? "")"
   }
 
-  @Test(arguments: try Sweep.sample(RepositoryFiles.demos(), round: 2))
+  @Test(arguments: try Sweep.sample(RepositoryFiles.demos(), offset: 2))
   func `the trace is in time order, and every message is sent before it is received`(demo: String)
     throws
   {
@@ -142,7 +142,7 @@ import Testing
     #expect(header["seed"] as? String == "1")
   }
 
-  @Test(arguments: try Sweep.sample(RepositoryFiles.demos(), round: 1))
+  @Test(arguments: try Sweep.sample(RepositoryFiles.demos(), offset: 1))
   func `the executable writes the same trace as the library`(demo: String) throws {
     let scratch = try ScratchDirectory()
     let file = try scratch.file("", "trace.jsonl")

@@ -28,7 +28,7 @@ import Testing
         (Int($0.rawValue) + index + Self.sampleOffset) % Self.samplingInterval == 0
           && $0.reasonCannotBeDisabled == nil
       }
-      for rule in Sweep.sample(rules, round: index) {
+      for rule in Sweep.sample(rules, offset: index) {
         var configuration = scenario.configuration
         configuration.scheme = .ideal
         configuration.settings.rulesOff.insert(rule)

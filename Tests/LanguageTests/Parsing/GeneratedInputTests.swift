@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test(arguments: zip(clusterSetups, clusterSetups.indices))
-  func generatedCommandsGiveReadableOutput(cluster: String, round: Int) throws {
+  func generatedCommandsGiveReadableOutput(cluster: String, offset: Int) throws {
     var (initialModel, generator) = try makeModelAndGenerator(cluster)
     var lines =
       ["in vr,paxos crash R0", "why", "why bob"]
@@ -61,7 +61,7 @@ import Testing
         lines.map { String($0.prefix { $0 != " " }) }) == []
     )
     _ = initialModel.update(.resize(size))
-    for line in Sweep.sample(lines, round: round) {
+    for line in Sweep.sample(lines, offset: offset) {
       var (model, output) = (initialModel, "")
       _ = model.handleLine(line) { output += $0 + " " }
       // Every command must print something, except `note` and `run`. A `run` prints nothing if no
@@ -171,7 +171,7 @@ import Testing
       }
       #expect(modelAfterTabSwitch.tab == tab || modelAfterTabSwitch.notice?.isError == true)
       let screenBefore = draw(modelAfterTabSwitch, size)
-      for key in Sweep.sample(keys, round: tabIndex) {
+      for key in Sweep.sample(keys, offset: tabIndex) {
         var model = modelAfterTabSwitch
         let response = model.update(.key(key))
         let hasChanged = draw(model, size) != screenBefore

@@ -182,7 +182,7 @@ private struct CompletionWalk {
     let walk = try CompletionWalk(settings)
     let lines = try Self.linesOfClusters.get()[index]
     #expect(lines.count > 200)
-    for (line, offers) in Sweep.sample(lines, round: index) {
+    for (line, offers) in Sweep.sample(lines, offset: index) {
       let deadEnds = offers.filter { !walk.leadsToCommand(walk.completing(line, with: $0)) }
       #expect(deadEnds == [], "after `\(line)`")
     }
@@ -195,7 +195,7 @@ private struct CompletionWalk {
     let keywords = try Self.keywords()
     #expect(keywords.count > 200)
     var seen = Set<[String]>()
-    for (line, offers) in Sweep.sample(lines, round: index)
+    for (line, offers) in Sweep.sample(lines, offset: index)
     where (line.isEmpty || line.hasSuffix(" ")) && seen.insert(offers).inserted
       && !walk.leadsToCommand(line + "zzz ")
     {

@@ -15,10 +15,11 @@ import Testing
   ]
 
   @Test(arguments: zip(listMarkers, listMarkers.indices))
-  func `a list marker does not change the meaning of any wording`(marker: String, round: Int) throws
+  func `a list marker does not change the meaning of any wording`(marker: String, offset: Int)
+    throws
   {
     let world = try clusterHistory().world
-    for (line, command) in Sweep.sample(Self.wordings, round: round) {
+    for (line, command) in Sweep.sample(Self.wordings, offset: offset) {
       #expect((try? canonicalCommands(marker + line, in: world)) == command, "\(line)")
     }
   }

@@ -40,7 +40,7 @@ import Testing
         let keySequences: [[Key]] = [
           [], [.character("z")], [.character("+")], [.character("/")], [.up, .up],
         ]
-        for keys in Sweep.sample(keySequences, round: index + tabIndex) {
+        for keys in Sweep.sample(keySequences, offset: index + tabIndex) {
           var tabDriver = driver
           tabDriver.press(.character(tab.shortcutKey))
           for key in keys { tabDriver.press(key) }

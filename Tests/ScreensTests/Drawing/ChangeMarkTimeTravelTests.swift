@@ -64,7 +64,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
 
   @Test
   func `returning to a step in a lesson highlights the same log lines as the first visit`() throws {
-    for demo in Sweep.sample(Demo.allCases, round: 1) {
+    for demo in Sweep.sample(Demo.allCases, offset: 1) {
       // Real signatures are computed only on the first visit to a step, which must not affect the
       // highlighting. Avoid `ScreenDriver`, because it turns real signatures off.
       let lesson = try demo.lesson
@@ -74,7 +74,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
         _ = model.update(.key(.character(" ")))
         firstVisits.append((model.history.step, Self.highlightedLogLines(model)))
       }
-      for (step, expectedLines) in Sweep.sample(firstVisits, round: 9) {
+      for (step, expectedLines) in Sweep.sample(firstVisits, offset: 9) {
         _ = model.update(.key(.home))
         while model.history.step < step { _ = model.update(.key(.step)) }
         #expect(Self.highlightedLogLines(model) == expectedLines, "\(demo) step \(step)")
@@ -109,7 +109,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       "seed \(seed): \(maxBranchCount) branches, \(highlightedCount) marked")
   }
 
-  @Test(arguments: Sweep.sample(Demo.allCases, round: 2))
+  @Test(arguments: Sweep.sample(Demo.allCases, offset: 2))
   func `a replica's log highlights nothing if the last step did not involve that replica`(
     _ demo: Demo
   ) throws {

@@ -90,7 +90,7 @@ import Testing
         .up, .down, .character("j"), .enter, .backTab,
       ]
     let keys = KeyTable.table.flatMap(\.keys).filter { !exemptKeys.contains($0) }
-    for key in Sweep.sample(keys, round: index) {
+    for key in Sweep.sample(keys, offset: index) {
       var driver = baselineDriver
       let effect = driver.press(key)
       let model = driver.model

@@ -61,8 +61,8 @@ import Testing
     let layoutToggleKeys: [Key?] = [nil, .character("z"), .character("+")]
     let fixtureIndex = try #require(Fixture.allCases.firstIndex(of: fixture))
     for (tabIndex, tab) in Tab.allCases.enumerated() {
-      let round = fixtureIndex + tabIndex
-      for layoutToggleKey in Sweep.sample(layoutToggleKeys, round: round) {
+      let offset = fixtureIndex + tabIndex
+      for layoutToggleKey in Sweep.sample(layoutToggleKeys, offset: offset) {
         var driver = initialDriver
         // On the Start tab, M begins a search.
         if driver.model.tab == .start, tab == .message { driver.press(.character("C")) }
@@ -70,7 +70,7 @@ import Testing
         if let layoutToggleKey { driver.press(layoutToggleKey) }
         // Pressing F12 clears any status message that the previous key press left on screen.
         driver.press(.function(12))
-        for size in Sweep.sample(Self.sizes, round: round / layoutToggleKeys.count) {
+        for size in Sweep.sample(Self.sizes, offset: offset / layoutToggleKeys.count) {
           driver.resize(size.columns, size.rows)
           driver.model.finishHistoryScans()
           let context = "\(fixture), \(tab), \(layoutToggleKey.map { "\($0)" } ?? "")"

@@ -157,7 +157,7 @@ import Testing
     var partitionLabels: Set<String> = []
     let replicaIndices = 0..<min(replicaCount, 10)
     for replicaIndex in replicaCount == 4
-      ? Array(replicaIndices) : Sweep.sample(replicaIndices, round: 5)
+      ? Array(replicaIndices) : Sweep.sample(replicaIndices, offset: 5)
     {
       for word in ["partition", "partition 2"] {
         var driver = try ScreenDriver(replicas: replicaCount)

@@ -19,7 +19,7 @@ import Testing
       var randomSource = SeededRandom(seed: UInt64(replicaCount * 100 + round))
       var driver = try RandomScreens.makeDriver(replicas: replicaCount, &randomSource)
       for (tabIndex, tab) in Tab.allCases.enumerated() {
-        for window in Sweep.sample(RandomScreens.windowOpeningKeys, round: replicaCount + tabIndex)
+        for window in Sweep.sample(RandomScreens.windowOpeningKeys, offset: replicaCount + tabIndex)
         {
           driver.model = RandomScreens.randomisedModel(driver.model, tab, window, &randomSource)
           for _ in 0..<2 {
@@ -45,7 +45,7 @@ import Testing
       var driver = try RandomScreens.makeDriver(
         replicas: replicaCount, spare: spareCount, &randomSource)
       for (tabIndex, tab) in Tab.allCases.enumerated() {
-        for window in Sweep.sample(RandomScreens.windowOpeningKeys, round: replicaCount + tabIndex)
+        for window in Sweep.sample(RandomScreens.windowOpeningKeys, offset: replicaCount + tabIndex)
         {
           let replicaIndex = randomSource.integer(below: min(replicaCount + spareCount, 10))
           driver.press(.character(Character("\(replicaIndex)")))
@@ -70,7 +70,7 @@ import Testing
       return RandomScreens.randomisedModel(driver.model, tab, [], &randomSource)
     }
     let tabIndex = Tab.allCases.firstIndex(of: tab) ?? 0
-    for columns in Sweep.sample(1...120, round: tabIndex) {
+    for columns in Sweep.sample(1...120, offset: tabIndex) {
       // At full scale, each tab gets a fifth of the sizes, and together they cover every size.
       for rows in 1...50 where (columns + 2 * rows + tabIndex) % 5 == 0 {
         let modelIndex = (columns + rows) % models.count
@@ -94,8 +94,8 @@ import Testing
   }
 
   @Test(arguments: zip(extremeSizes, extremeSizes.indices))
-  func `every tab has a valid layout at extreme screen sizes`(size: Size, round: Int) throws {
-    for replicaCount in Sweep.sample([4, 10, 13], round: round) {
+  func `every tab has a valid layout at extreme screen sizes`(size: Size, offset: Int) throws {
+    for replicaCount in Sweep.sample([4, 10, 13], offset: offset) {
       var randomSource = SeededRandom(seed: UInt64(replicaCount))
       let driver = try RandomScreens.makeDriver(replicas: replicaCount, &randomSource)
       for tab in Tab.allCases {

@@ -142,7 +142,7 @@ import Testing
       for key in keys { driverCopy.press(key) }
       drivers.append(driverCopy)
     }
-    for columns in Sweep.sample(stride(from: 0, through: 130, by: 7), round: replicaCount) {
+    for columns in Sweep.sample(stride(from: 0, through: 130, by: 7), offset: replicaCount) {
       for rows in stride(from: 0, through: 50, by: 3) {
         // Each tab or window is rendered at only a third of the sizes.
         for (index, driver) in drivers.enumerated() where (columns + rows / 3 + index) % 3 == 0 {
@@ -185,7 +185,7 @@ import Testing
     throws
   {
     let driver = try ScreenshotState.changed.driver()
-    for columns in Sweep.sample(stride(from: 60, through: 160, by: 5), round: 4) {
+    for columns in Sweep.sample(stride(from: 60, through: 160, by: 5), offset: 4) {
       for rows in 18...50 {
         let text = driver.render(columns, rows).text
         #expect(

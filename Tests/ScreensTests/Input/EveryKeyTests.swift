@@ -50,7 +50,7 @@ import Testing
       // Clear the status message, so that an old one is not mistaken for a response to the key.
       tabDriver.model.notice = nil
       let screenBefore = tabDriver.render(120, 40)
-      for entry in Sweep.sample(KeyTable.table, round: index + tabIndex) {
+      for entry in Sweep.sample(KeyTable.table, offset: index + tabIndex) {
         // Escape is exempt, because it does nothing when there is nothing to close.
         for key in entry.keys where key != .escape {
           var driver = tabDriver

@@ -61,7 +61,7 @@ import Testing
         for key in keys { driver.press(key) }
         let step = driver.model.history.step
         for y in Sweep.sample(
-          stride(from: -1, through: rows - 3, by: 3), round: columns + keysIndex)
+          stride(from: -1, through: rows - 3, by: 3), offset: columns + keysIndex)
         {
           for x in stride(from: -1, through: columns + 1, by: 9) {
             var driverCopy = driver

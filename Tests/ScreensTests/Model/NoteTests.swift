@@ -26,7 +26,7 @@ import Testing
   @Test
   func `during playback, a note stays on screen after its step has passed`() throws {
     for key: Key in [.character("."), .character(",")] {
-      for speed in Sweep.sample(0...3, round: 3) {
+      for speed in Sweep.sample(0...3, offset: 3) {
         var driver = try ScreenshotState.changed.driver()
         let end = driver.model.history.end
         driver.press(.home, .home)

@@ -20,14 +20,14 @@ import Testing
   {
     var testedSessions: Set<UpdateEffect> = []
     var count = 0
-    for (round, keys) in ["", "O␛"].enumerated() {
+    for (index, keys) in ["", "O␛"].enumerated() {
       var start = try ScreenDriver.withRuleDemos()
       try start.ask(keys)
       var items = MenuCatalogue(.init(replica: ReplicaID(0)), in: start.model).items
       // The tests start from ideal signatures, and the program from real ones.
       items[try #require(items.firstIndex { $0.name == "scheme" })].effect = .setting(
         .scheme, "ideal")
-      for item in Sweep.sample(items, round: 5 * round) {
+      for item in Sweep.sample(items, offset: 5 * index) {
         let plan = item.plan(in: start.model)
         guard plan.problem == nil,
           plan.effect == .none || testedSessions.insert(plan.effect).inserted

@@ -93,12 +93,12 @@ import Testing
 
   @Test(arguments: zip(ScreenshotState.allCases, ScreenshotState.allCases.indices))
   func `the Why window has an explanation for every replica and phase`(
-    _ state: ScreenshotState, round: Int
+    _ state: ScreenshotState, offset: Int
   )
     throws
   {
     var driver = try state.driver()
-    for replica in Sweep.sample(0..<4, round: round) {
+    for replica in Sweep.sample(0..<4, offset: offset) {
       driver.press(.character(Character(String(replica))), .character("y"))
       driver.press(.up, times: 12)
       for _ in 0..<4 {

@@ -3,8 +3,8 @@ import Testing
 
 @Suite struct `The scale of sweeps` {
   @Test(arguments: [1, 2, 9, 10, 11, 25, 137])
-  func `ten rounds of samples cover all inputs, each at most once a round`(count: Int) {
-    let samples = (0..<10).map { Sweep.sample(0..<count, round: $0) }
+  func `ten samples cover all inputs, and none repeats an input`(count: Int) {
+    let samples = (0..<10).map { Sweep.sample(0..<count, offset: $0) }
     #expect(Set(samples.joined()) == Set(0..<count))
     for sample in samples {
       #expect(sample == Set(sample).sorted() && sample.count == min(Sweep.count(count), count))

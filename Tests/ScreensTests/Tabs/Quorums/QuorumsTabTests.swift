@@ -178,7 +178,7 @@ import Testing
     // Larger clusters have more votes to draw, so fewer sizes are tried.
     let (columnStride, rowStride) = replicaCount > 7 ? (19, 9) : (11, 5)
     for columns in Sweep.sample(
-      stride(from: 0, through: 130, by: columnStride), round: replicaCount)
+      stride(from: 0, through: 130, by: columnStride), offset: replicaCount)
     {
       for rows in stride(from: 0, through: 50, by: rowStride) {
         for driver in drivers {

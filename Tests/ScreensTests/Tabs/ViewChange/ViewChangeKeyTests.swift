@@ -106,7 +106,7 @@ extension ViewChangeTabTests {
       for stage in 0..<4 {
         driver.command(stage == 0 ? "run 10ms" : stage == 3 ? "run 6s" : "run 1100ms")
         driver.press(.down, .down)
-        for columns in Sweep.sample([60, 80, 101, 160, 300], round: replicaCount + stage) {
+        for columns in Sweep.sample([60, 80, 101, 160, 300], offset: replicaCount + stage) {
           for rows in [18, 24, 33, 100] {
             driver.resize(columns, rows)
             let text = driver.render(columns, rows).text
