@@ -3,17 +3,10 @@ internal import Simulation
 
 /// Which commands are faults, and which trace events show their acts.
 extension Command {
-  /// A restart belongs to its crash, and a link fault of size zero is a repair.
-  var beginsFault: Bool {
-    switch self {
-    case .restartEmpty, .delay(_, .seconds(0)), .jitter(_, .seconds(0)), .lose(_, 0),
-      .duplicateLink(_, 0):
-      false
-    default: isFault
-    }
-  }
+  /// Whether an outcome lists the command on its own; a restart with an empty disk goes with its crash.
+  var beginsFault: Bool { if case .restartEmpty = self { false } else { isFault } }
 
-  var deliversByHand: Bool {
+  package var deliversByHand: Bool {
     switch self {
     case .deliver, .each(.deliver, _): true
     default: false

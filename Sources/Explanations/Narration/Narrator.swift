@@ -326,6 +326,9 @@ package final class Narrator {
         "\(client) will request \(operation.text) once its previous request is answered",
         "\(client) queues a request",
       ]
+    case .command(.load(let interval?)):
+      return ["the clients now send a request every \(interval.textInLargestUnit)"]
+    case .command(.load(nil)): return ["the clients stop sending new requests"]
     case .fault(.equivocate(let id, let plan)):
       return [
         "\(id) is now Byzantine and "

@@ -20,25 +20,13 @@ extension Command {
     }
   }
 
-  /// Whether the command counts as injecting a fault, as `crash R0` does.
-  package var isFault: Bool {
-    switch self {
-    case .step, .run, .runUntil, .request, .load, .restart, .heal, .release, .each(.release, _),
-      .honest,
-      .honestClient, .rule(_, isOn: true):
-      false
-    case .ifAny(let wrappedCommand), .among(_, let wrappedCommand): wrappedCommand.isFault
-    default: true
-    }
-  }
-
   /// Whether the command is a fault that acts on later messages, and so shows only with traffic.
   package var isLastingFault: Bool {
     switch self {
     case .crash, .corruptState, .partition, .timeout, .rule(_, isOn: false), .silence, .equivocate,
       .misbehave, .twin, .misbehaveClient:
       true
-    default: linkPattern != nil
+    default: isFault && linkPattern != nil
     }
   }
 

@@ -12,6 +12,13 @@ struct ActionList: Sendable {
     if action != .step { nonStepActions.append((count, action)) }
     count += 1
   }
+
+  /// Returns the index of the last command before `end`, without reading the steps between.
+  func indexOfLastCommand(before end: Int) -> Int? {
+    nonStepActions[..<nonStepActions.partitionPoint { $0.index >= end }].last {
+      if case .command = $0.action { true } else { false }
+    }?.index
+  }
 }
 
 extension ActionList: RandomAccessCollection {

@@ -53,6 +53,17 @@ extension History {
     return commands
   }
 
+  /// Returns the step of the current branch's last command at or before `last`.
+  package func stepOfLastCommand(upTo last: Int) -> Int? {
+    for segment in path(of: branch).reversed() {
+      let count: Int = min(segment.lastStep, last) + 1 - segment.firstStep
+      if let index = branches[segment.branch].actions.indexOfLastCommand(before: count) {
+        return segment.firstStep + index
+      }
+    }
+    return nil
+  }
+
   /// The command recorded right after the current step; nil if the next action is not a command.
   package var nextCommand: Command? {
     if case .command(let command)? = nextRecordedAction { command } else { nil }

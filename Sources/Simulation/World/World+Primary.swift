@@ -19,6 +19,15 @@ extension World {
     return settings.primary(of: clusterView.view)
   }
 
+  /// The replica that is to lead after the view change that is under way, or else after the next.
+  package var nextPrimary: ReplicaID {
+    guard settings.protocol.hasBallots else {
+      return settings.primary(of: clusterView.isChanging ? clusterView.view : clusterView.view.next)
+    }
+    let primary: ReplicaID = currentPrimary ?? ReplicaID(0)
+    return correctReplicas.first { $0 != primary } ?? primary
+  }
+
   /// The replicas that consider themselves the leader and have not crashed.
   package var runningLeaders: [ReplicaID] {
     machines.filter { summary(of: $0).isLeader && !isCrashed($0) }
