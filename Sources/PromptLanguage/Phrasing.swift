@@ -51,7 +51,9 @@ struct Phrasing: Sendable {
     _ helpTopic: String, verbs: String, ignoring ignoredWords: String = "",
     _ patterns: KeyValuePairs<String, MatchAction>
   ) {
-    self.init(helpTopic, verbs, Set(Self.commonFillerWords + Self.words(ignoredWords)), patterns)
+    self.init(
+      helpTopic, verbs, Set(Self.commonFillerWords + Self.words(ignoredWords)),
+      patterns.map(CommandPattern.init))
   }
 
   /// Creates a set of wordings in which the verb, if any, must start the line.
@@ -60,19 +62,23 @@ struct Phrasing: Sendable {
   init(
     _ helpTopic: String, leading verbs: String = "", _ patterns: KeyValuePairs<String, MatchAction>
   ) {
-    self.init(helpTopic, verbs, [], patterns)
+    self.init(helpTopic, verbs, [], patterns.map(CommandPattern.init))
+  }
+
+  /// Creates a set of wordings that have no verb in common, so each pattern describes the whole line.
+  init(ignoring ignoredWords: Set<String>, _ tables: [KeyValuePairs<String, MatchAction>]) {
+    self.init("", "", ignoredWords, tables.flatMap { $0.map(CommandPattern.init) })
   }
 
   private init(
-    _ helpTopic: String, _ verbs: String, _ ignoredWords: Set<String>,
-    _ patterns: KeyValuePairs<String, MatchAction>
+    _ helpTopic: String, _ verbs: String, _ ignoredWords: Set<String>, _ patterns: [CommandPattern]
   ) {
     self.helpTopic = helpTopic
     self.verbs = Self.words(verbs).map(CommandPattern.removingHyphens)
     self.verbsByFirstByte = Dictionary(grouping: self.verbs, by: \.utf8.first)
     self.requiresExactWording = ignoredWords.isEmpty
     self.ignoredWords = ignoredWords
-    self.patterns = patterns.map(CommandPattern.init)
+    self.patterns = patterns
   }
 
   private static func words(_ list: String) -> [String] {

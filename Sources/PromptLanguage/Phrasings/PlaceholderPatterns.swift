@@ -9,13 +9,16 @@ internal import Simulation
 enum PlaceholderPatterns {
   static let patternsByPlaceholder: [String: [CommandPattern]] = {
     var patternsByName: [String: [CommandPattern]] = generatedPhrases
-    for table in [namePhrases, timeAndNumberPhrases, linkPhrases, requestPhrases, settingPhrases] {
+    let tables: [Table] = [
+      namePhrases, timeAndNumberPhrases, linkPhrases, requestPhrases, settingPhrases,
+    ]
+    for table in tables + descriptionPhrases {
       for (name, forms) in table { patternsByName[name] = forms.map(CommandPattern.init) }
     }
     return patternsByName
   }()
 
-  private typealias Table = KeyValuePairs<String, KeyValuePairs<String, MatchAction>>
+  typealias Table = KeyValuePairs<String, KeyValuePairs<String, MatchAction>>
 
   /// The ways to name replicas, clients and tabs.
   private static let namePhrases: Table = [
