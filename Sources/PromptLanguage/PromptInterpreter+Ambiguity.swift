@@ -86,10 +86,7 @@ extension PromptCommand {
   /// The simulation command, unless it only advances time or sends requests.
   var faultOrRepair: Command? {
     guard case .statement(.command(let command)) = self else { return nil }
-    switch command {
-    case .step, .run, .runUntil, .request, .load: return nil
-    default: return command
-    }
+    return command.role == .neither ? nil : command
   }
 }
 

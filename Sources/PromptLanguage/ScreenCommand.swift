@@ -16,6 +16,7 @@ package enum ScreenCommand: Hashable, Sendable {
     case play, pause, replay, faster, slower, zoom, redraw, picture
     case faults, invariants, legend, tour, demos, exercises, questions, quit
     case whereAmI = "where"
+    case newSession = "new-session"
     /// `wq`: quits if the session is autosaved, and shows an error otherwise.
     case saveAndQuit = "wq"
   }
@@ -95,6 +96,7 @@ package enum ScreenCommand: Hashable, Sendable {
   ]
 
   private static let programRecords: [Record] = [
+    record(.newSession, "start over with the cluster that the program starts with"),
     record(.picture, "save a screenshot as SVG and as text"),
     Record(
       syntax: "help [COMMAND];help commands", help: "explain a command, or list them all",

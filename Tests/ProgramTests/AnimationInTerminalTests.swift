@@ -21,7 +21,7 @@ extension ProgramInTerminal {
     @Test func `shifted arrows move by rounds, and Page Down plays an outcome`() async throws {
       let tmux = try Tmux()
       try tmux.runProgram("--no-journal --no-tour")
-      try await tmux.waitForText("Z round")
+      try await tmux.waitForText("→ step")
       try tmux.press("c", "S-Right", "S-Right", "S-Right")
       try await tmux.waitForText("R1, R2 and R3 time out and send VIEW-CHANGEs")
       try tmux.press("S-Left")

@@ -48,7 +48,7 @@ extension ProgramInTerminal {
       try runningProgram.type(":save \"\(path)\"")
       try runningProgram.terminal.press("Enter")
       try await runningProgram.terminal.waitForText("saved: ")
-      try runningProgram.press(.escape, "Escape")
+      try runningProgram.dismissNotice()
       let screenBeforeKill = try await runningProgram.waitUntilScreenMatches()
 
       var resumedProgram = try await runningProgram.killAndResume()

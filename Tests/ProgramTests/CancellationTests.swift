@@ -159,7 +159,7 @@ extension ProgramInTerminal {
       try runningProgram.terminal.type("q")
       try runningProgram.terminal.press("Escape")
       try await runningProgram.terminal.waitForText("loading was cancelled")
-      try runningProgram.press(.escape, "Escape")
+      try runningProgram.dismissNotice()
       try await runningProgram.waitUntilScreenMatches()
     }
 

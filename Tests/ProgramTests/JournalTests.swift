@@ -51,7 +51,7 @@ extension ProgramInTerminal {
       let terminal = runningProgram.terminal
       try terminal.restart()
       try terminal.runProgram("--no-journal")
-      try await terminal.waitForText("q quit")
+      try await terminal.waitForText("? help")
       try terminal.press("Right", "Right")
       try await terminal.waitForText("step 3")
       #expect(try runningProgram.journalPaths() == [])
@@ -97,7 +97,7 @@ extension ProgramInTerminal {
       }
       try "mine".write(toFile: folder + "/notes.txt", atomically: false, encoding: .utf8)
       try terminal.runProgram()
-      try await terminal.waitForText("q quit")
+      try await terminal.waitForText("? help")
       let remainingFiles = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
       #expect(remainingFiles == names.suffix(20) + ["notes.txt", "toured"])
 
@@ -122,7 +122,7 @@ extension ProgramInTerminal {
     {
       let terminal = try Tmux(columns: 200, environment: "XDG_STATE_HOME=/dev/null")
       try terminal.runProgram()
-      try await terminal.waitForText("q quit")
+      try await terminal.waitForText("? help")
       try terminal.press("Right")
       try await terminal.waitForText("autosave is paused: /dev/null")
       try terminal.press("Right")
@@ -178,7 +178,7 @@ extension ProgramInTerminal {
       try await terminal.waitForText("$")
       try terminal.run("ulimit -f 1")
       try terminal.runProgram()
-      try await terminal.waitForText("q quit")
+      try await terminal.waitForText("? help")
       for step in 2...30 {
         try terminal.press("l")
         try await terminal.waitForText("step \(step)/\(step) ")
@@ -243,8 +243,7 @@ extension MirroredTerminal {
     let model = Model(history: model.history, lesson: model.lesson)
     var runningProgram = MirroredTerminal(terminal: terminal, model: model, size: size)
     try runningProgram.resize(columns: size.columns, rows: size.rows)
-    // The next key press clears the status message.
-    try runningProgram.press(.escape, "Escape")
+    try runningProgram.dismissNotice()
     try await runningProgram.waitUntilScreenMatches()
     return runningProgram
   }

@@ -14,7 +14,7 @@ extension ProgramInTerminal {
       let screen = try runningProgram.terminal.screen()
 
       for expectedText in [
-        "R0 ★ primary", "R1 backup", "R2 backup", "R3 backup", "y why", "Waiting for", "q quit",
+        "R0 ★ primary", "R1 backup", "R2 backup", "R3 backup", "b what if", "Waiting for", "? help",
       ] {
         #expect(screen.contains(expectedText))
       }
@@ -98,7 +98,7 @@ extension ProgramInTerminal {
       try "solved 1\n02-two-and-two 1\n".write(
         toFile: folder + "/solved", atomically: false, encoding: .utf8)
       try terminal.runProgram()
-      try await terminal.waitForText("q quit")
+      try await terminal.waitForText("? help")
 
       try terminal.type("SE")
 
@@ -123,7 +123,7 @@ extension ProgramInTerminal {
       try await terminal.waitForText("$")
       let (modes, initialSttySettings) = (try terminal.terminalModes(), try terminal.sttySettings())
       try terminal.runProgram()
-      try await terminal.waitForText("q quit")
+      try await terminal.waitForText("? help")
       #expect(try terminal.terminalModes().hasPrefix("alternate 1 cursor 0 mouse 1"))
       let processID = try #require(try terminal.processID(of: "pbftscope"))
 

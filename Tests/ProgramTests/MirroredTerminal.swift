@@ -138,3 +138,11 @@ private func trimmingTrailingSpace(_ text: String) -> String {
   while rows.last?.isEmpty == true { rows.removeLast() }
   return rows.joined(separator: "\n")
 }
+
+extension MirroredTerminal {
+  /// Clears a notice about a file, which only the real program shows.
+  mutating func dismissNotice() throws {
+    model.showNotice("a notice")
+    try press(.escape, "Escape")
+  }
+}

@@ -20,7 +20,7 @@ extension ProgramInTerminal {
       } else {
         try terminal.runProgram(prefix: environment)
       }
-      try await terminal.waitForText("q quit")
+      try await terminal.waitForText("? help")
       for keys in ["llll", "Lt", "Q", "V", "R", "T", "C", "b"] { try terminal.type(keys) }
       try await terminal.waitForText("What if")
       try terminal.press("Escape")

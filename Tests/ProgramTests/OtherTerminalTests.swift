@@ -13,7 +13,7 @@ extension ProgramInTerminal {
           arguments + ["--no-journal"], of: builtProgramPath("pbftscope"), columns: 80, rows: 24,
           state: "/nonexistent", environment: environment))
       try #require(
-        terminal.read(for: Tmux.timeout, until: arguments.isEmpty ? "●\u{1B}[6n" : "quit"))
+        terminal.read(for: Tmux.timeout, until: arguments.isEmpty ? "●\u{1B}[6n" : "help"))
       return terminal
     }
 

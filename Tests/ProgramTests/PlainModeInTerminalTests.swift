@@ -87,7 +87,7 @@ extension ProgramInTerminal {
       let terminal = try Tmux(columns: 100, rows: 28)
       try terminal.run("cd '\(folder)'")
       try terminal.runProgram()
-      try await terminal.waitForText("q quit")
+      try await terminal.waitForText("? help")
       try terminal.type("llLs")
       try await terminal.waitForText(
         "saved: pbftscope-main-3-ladder.svg and pbftscope-main-3-ladder.txt")

@@ -56,7 +56,7 @@ extension ProgramInTerminal {
 
     @Test func `an export from the prompt follows a resize and stops on Esc`() async throws {
       try terminal.runProgram("large --no-journal")
-      try await terminal.waitForText("Press space")
+      try await terminal.waitForText("space play")
       try terminal.press("Space")
       try await terminal.waitForText("step 15001/15001")
       try terminal.run(":export x.html")

@@ -58,7 +58,7 @@ import TmuxSupport
 
   @Test(arguments: [
     ("b 7 enter O", "7 replicas tolerate"), ("b 3 space r e p enter", "start of the rule's demo"),
-    ("b 7 enter U", "earlier cluster again"),
+    ("b 7 enter U", "earlier session again"),
   ])
   func `the keys of a screenshot open and leave sessions`(keys: String, text: String) throws {
     let screen = try Tmux.shell(
@@ -73,7 +73,7 @@ extension ProgramInTerminal {
     let terminal = program.terminal
     for (keys, text) in [
       ("cO", "takes over"), ("b7\r", "new cluster;"), ("O", "7 replicas tolerate"),
-      ("U", "earlier cluster"),
+      ("U", "earlier session"),
     ] {
       try terminal.type(keys)
       try await terminal.waitForText(text)
@@ -83,7 +83,7 @@ extension ProgramInTerminal {
     try terminal.runProgram("resume")
     try await terminal.waitForText("resumed the last session")
     try terminal.type("U")
-    try await terminal.waitForText("took back `crash R0`")
+    try await terminal.waitForText("undid `crash R0`")
   }
 }
 

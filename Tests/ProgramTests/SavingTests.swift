@@ -38,7 +38,7 @@ extension ProgramInTerminal {
       try await runningProgram.terminal.expectExit(status: 0)
 
       let reopenedProgram = try await savedModel.expectOpened(
-        in: runningProgram, "'\(path)'", message: "q quit")
+        in: runningProgram, "'\(path)'", message: "? help")
       #expect(reopenedProgram.model.history.step == savedModel.history.step)
       #expect(reopenedProgram.model.history.branches.count == 2)
       let loaded = try SessionReader.read(String(contentsOfFile: path, encoding: .utf8))
@@ -153,7 +153,7 @@ extension ProgramInTerminal {
         try (text + reachedLines).write(toFile: scenarioPath, atomically: false, encoding: .utf8)
         try runningProgram.terminal.restart()
         try runningProgram.terminal.runProgram("'\(scenarioPath)'")
-        try await runningProgram.terminal.waitForText("q quit")
+        try await runningProgram.terminal.waitForText("? help")
         try runningProgram.terminal.type(":save \"\(scenarioPath)\"")
         try runningProgram.terminal.press("Enter")
         try await runningProgram.terminal.waitForText("saved: ")
@@ -174,7 +174,7 @@ extension ProgramInTerminal {
       try await runningProgram.terminal.waitForText("$")
       try runningProgram.terminal.run("ulimit -f 1")
       try runningProgram.terminal.runProgram("--no-journal '\(scenarioPath)'")
-      try await runningProgram.terminal.waitForText("q quit")
+      try await runningProgram.terminal.waitForText("? help")
       try runningProgram.terminal.type(":save \"\(scenarioPath)\"")
       try runningProgram.terminal.press("Enter")
       try await runningProgram.terminal.waitForText("the output is incomplete: ")
@@ -265,8 +265,7 @@ extension Model {
       terminal: runningProgram.terminal, model: model, size: runningProgram.size)
     try reopenedProgram.resize(
       columns: runningProgram.size.columns, rows: runningProgram.size.rows)
-    // Press a key to clear the "loaded" message before comparing the screens.
-    if arguments == nil { try reopenedProgram.press(.escape, "Escape") }
+    if arguments == nil { try reopenedProgram.dismissNotice() }
     try await reopenedProgram.waitUntilScreenMatches()
     return reopenedProgram
   }

@@ -65,11 +65,11 @@ extension ProgramInTerminal {
     /// expected on screen.
     ///
     /// The expected text is a single word of the error message, because the message may wrap. The
-    /// dangling link's case expects just the normal footer, "q quit".
+    /// dangling link's case expects just the normal footer, "? help".
     @Test(arguments: [
       ("mkdir", "folder;"), ("head -c 30000 /dev/zero >", "long;"),
       ("mkfifo", "cannot"), ("printf '\\0\\377\\n' >", "U+0000"),
-      ("ln -s /nowhere", "q quit"),
+      ("ln -s /nowhere", "? help"),
     ])
     func `the program still starts if the settings file is unusable`(
       command: String, expectedText: String
@@ -79,7 +79,7 @@ extension ProgramInTerminal {
       try Tmux.shell("rm '\(file)'; \(command) '\(file)'")
       try terminal.runProgram()
       try await terminal.waitForText(expectedText)
-      try await terminal.waitForText("q quit")
+      try await terminal.waitForText("? help")
     }
   }
 }

@@ -28,10 +28,8 @@ extension ProgramInTerminal {
       #expect(!runningProgram.model.world.inFlight.contains { $0.message.kind == .newView })
 
       try runningProgram.press(.delete, "DC")
-      #expect(try await runningProgram.waitUntilScreenMatches().contains("Take back a fault"))
-      try runningProgram.press(.enter, "Enter")
       #expect(
-        try await runningProgram.waitUntilScreenMatches().contains("took back `cut NEW-VIEW"))
+        try await runningProgram.waitUntilScreenMatches().contains("undid `cut NEW-VIEW"))
       #expect(runningProgram.model.world.linkFaults.isEmpty)
       #expect(runningProgram.model.world.inFlight.count { $0.message.kind == .newView } == 3)
       #expect(runningProgram.model.history.branches.count == 2)

@@ -8,11 +8,12 @@ internal import Simulation
 /// Carries out the line that is entered at the prompt.
 extension Model {
   mutating func execute(line: String) -> UpdateEffect {
+    if reversesUndo(line) { return redo() }
     do throws(LanguageError) {
       return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
       // The line is not a command, but it may name a key binding. Exclude the Space key's binding,
-      // whose name is `run`. Space can advance a lesson or tour, whereas typing `run` should run
+      // whose name is `run`. Space can advance a lesson, whereas typing `run` should run
       // the simulation.
       if let binding = bindingWithoutCommand(line), binding.action != .continueOrPause {
         return perform(binding, typed: line)
@@ -255,6 +256,7 @@ extension Model {
       prompt.rejectionReason =
         "this session is not autosaved; try `save \"session.pbft\"`, then `quit`"
     case .quit, .saveAndQuit: return closePromptAndPerform(.quit)
+    case .newSession: return startOver()
     case .replay: return closePromptAndPerform(.runFromStart)
     case .faster: return closePromptAndPerform(.faster)
     case .slower: return closePromptAndPerform(.slower)

@@ -150,6 +150,7 @@ extension Model {
   }
 
   mutating func handlePaletteKey(_ key: Key) -> UpdateEffect {
+    let before: Prompt = prompt
     switch key {
     case .escape: overlay = nil
     case .enter: return submitPrompt()
@@ -162,6 +163,9 @@ extension Model {
       selectPaletteColumn(ofKeyBindings: false)
     case .character(let character): prompt.insert(String(character))
     default: prompt.edit(with: key)
+    }
+    if isPromptOpen, prompt == before {
+      showError("this key does nothing here; Esc closes the prompt")
     }
     return .none
   }

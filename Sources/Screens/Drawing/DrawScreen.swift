@@ -46,7 +46,8 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
     footer.screenPart(screen.footer, named: "footer"),
   ]
   let commentary = CommentaryDrawing(
-    scene: displayedScene, notice: model.notice, progressNotice: model.workQueue.progress)
+    scene: displayedScene, notice: model.notice, progressNotice: model.workQueue.progress,
+    spaceJob: model.spaceJob)
   let auxiliaryPanes: [ScreenPart] = [
     ScreenPart("lesson", body.lesson) { LessonDrawing(scene: scene).drawLesson(&$0, body.lesson) },
     ScreenPart("overlap", body.overlap) {

@@ -92,6 +92,7 @@ final class Scene: SharedState {
       comparedSimulation.messages, comparedSimulation.previousWorld
     )
     (playback.animation, playback.shownRound, historyCache.diagram) = (nil, nil, nil)
+    playback.headline = nil
     historyCache.diagnoses.removeAll()
     // A compared simulation has its own step numbers, so it cannot look up the lesson stop.
     lessonDisplay = state.currentLessonDisplay

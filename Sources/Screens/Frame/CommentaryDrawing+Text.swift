@@ -10,40 +10,33 @@ internal import Simulation
 /// Each array holds alternative texts, from longest to shortest, so that the caller can pick one
 /// that fits.
 extension CommentaryDrawing {
-  /// The bold line: the round that was just played, or else the last event.
+  /// The bold line: the run's headline, the round that was just played, or else the last event.
   ///
   /// A run that ends in a wait or in a needless message shows its last significant event instead.
   var headlineTexts: [String] {
+    if let headline = scene.playback.headline { return headline.sentences }
     if let round = scene.shownRound { return round.sentences }
     let hasEnded: Bool =
       history.recentEvents.last?.isEmpty == true || world.nextEvent == nil
       || history.step == history.end && history.latestQuestion?.isAnswered == true
         && history.recentEvents.last?.first?.kind.messageWithID?.message.kind == .reply
     guard hasEnded, world.step > 1, history.isCurrentStepHousekeeping else { return lastEventTexts }
-    guard let events = history.lastSignificantEvents, let time = events.first?.time else {
-      return lastEventTexts
-    }
-    let texts: [String] = Narrator(world).clauses(events).map {
-      world.asSentence("at \(time.roundedSecondsText) s: \($0)")
-    }
+    guard let events = history.lastSignificantEvents, !events.isEmpty else { return lastEventTexts }
+    let texts: [String] = world.sentences(datedFor: events)
     // What the cluster waits for now needs a second row more than an earlier event does.
     return display.size.isEmpty ? texts : [firstFitting(display.size.columns - 2, texts)]
   }
 
   var lastEventTexts: [String] {
-    // While playback passes over routine background events, keep describing the last significant
-    // event.
-    let step: Int =
-      scene.isRunning
-      ? min(scene.playback.animation?.firstStep ?? world.step, world.step) : world.step
+    let step: Int = world.step
     if let command = history.skippedCommand(at: step) {
       return ["`\(command.text)` was skipped because it no longer applies."]
     }
     guard step > 0 else {
-      return (isShowingError ? [] : [appendingHint("Nothing has happened yet; ", .begin)])
+      return (isShowingError ? [] : [appendingHint("Nothing has happened yet; ", firstHint)])
         + ["Nothing has happened yet."]
     }
-    let steps: ArraySlice<[TraceEvent]> = history.recentEvents.dropLast(world.step - step)
+    let steps: ArraySlice<[TraceEvent]> = history.recentEvents[...]
     return Narrator(world).sentences(
       forLastOf: steps.isEmpty ? [history.traceEvents(of: step)] : steps)
   }
@@ -81,8 +74,11 @@ extension CommentaryDrawing {
     let texts: [String] = DiagnosisFormatter(scene.overview, in: world, formatter).waitingLineTexts
     guard texts.isEmpty else { return texts }
     let idleText: String = "No client is waiting"
-    return scene.lesson == nil && !isHintAlreadyShown
-      ? [appendingHint(idleText + "; ", .request), idleText] : [idleText]
+    guard scene.lesson == nil, !isHintAlreadyShown, world.loadInterval == nil else {
+      return [idleText]
+    }
+    let hint: NextStepHint = spaceJob == .requestAndRun ? .requestAndRun : .request
+    return [appendingHint(idleText + "; ", hint), idleText]
   }
 
   /// Whether the "next event" row may end with a hint on which key to press.
@@ -98,6 +94,8 @@ extension CommentaryDrawing {
   }
 
   private var isShowingError: Bool { !display.isPlainMode && notice?.isError == true }
+
+  private var firstHint: NextStepHint { scene.lesson?.isTaught == false ? .playFile : .begin }
 
   private var idleHint: NextStepHint {
     scene.lesson?.isOver == false ? .nextLessonStop : .requestOrCommand
@@ -150,7 +148,7 @@ extension CommentaryDrawing {
       return ["next: \(command.text), as you did before; type `retract` to go on without it"]
     }
     let (repeatKey, skipKey): (String, String) = (
-      scene.keyLabel(.stepToSignificantEvent(1)), scene.keyLabel(.replayWithoutCommand)
+      scene.keyLabel(.stepToSignificantEvent(1)), scene.keyLabel(.undo)
     )
     return [
       "Next: \(command.text), as you did before. \(repeatKey) repeats it, \(skipKey) goes on without it.",

@@ -12,6 +12,7 @@ struct CommentaryDrawing: Drawing {
   let scene: Scene
   var notice: Notice?
   var progressNotice: Notice?
+  var spaceJob: SpaceJob?
 
   /// Returns the two screen areas to draw: the row for the next event, and the commentary rows.
   func parts(_ layout: BodyLayout, in area: Region) -> [ScreenPart] {
@@ -48,8 +49,9 @@ struct CommentaryDrawing: Drawing {
     // Truncate the invariant violation and the user's note so that, if possible, one row remains
     // for the last event.
     let lastEventWordings: [[Span]] = headlineTexts.map { stopLabel + [Span($0, .plain.bold)] }
+    let isSummary: Bool = scene.shownRound != nil || scene.playback.headline != nil
     let eventRows: Int =
-      scene.shownRound != nil && lastEventWordings[0].columns > size.columns
+      isSummary && lastEventWordings[0].columns > size.columns
       ? max(lastEventWordings[lastEventWordings.count - 1].wrapped(width: size.columns).count, 2)
       : 1
     let violationAndNoteLines: [[Span]] =

@@ -13,7 +13,32 @@ struct HeaderDrawing: Drawing {
   var protocolsWithViolations: [ReplicationProtocol] = []
 
   func screenPart(_ region: Region) -> ScreenPart {
-    ScreenPart("header", region) { drawHeader(&$0, region) }
+    ScreenPart("header", region, hitTest: { target(at: $0, region) }) { drawHeader(&$0, region) }
+  }
+
+  /// A click on "paused" or "running" does what Space does.
+  private func target(at position: Position, _ region: Region) -> ClickTarget? {
+    let items: [Span] = leftItems(leftWidth(in: region, beside: rightSpans(in: region)))
+    guard items.last == playbackLabel else { return nil }
+    let start: Int = items.dropLast().reduce(region.x + 1) { $0 + $1.columns + 2 }
+    let isOnLabel: Bool = (start..<start + playbackLabel.columns).contains(position.x)
+    return isOnLabel ? .action(.continueOrPause) : nil
+  }
+
+  private func rightSpans(in region: Region) -> [Span] {
+    faultStatusSpans(region.columns) + [Span(" ", Style(.header))]
+  }
+
+  private func leftWidth(in region: Region, beside rightSpans: [Span]) -> Int {
+    region.columns - rightSpans.columns - 2
+  }
+
+  private var playbackLabel: Span {
+    switch scene.playback.direction {
+    case .forwards: item("\(text(glyphs.running)) running \(scene.preferences.speed.label)")
+    case .backwards: item("\(text(glyphs.arrowLeft)) back \(scene.preferences.speed.label)")
+    case nil: item("\(text(glyphs.paused)) paused")
+    }
   }
 
   /// Returns a header with only the lesson's title.
@@ -42,9 +67,9 @@ struct HeaderDrawing: Drawing {
   private func drawHeader(_ buffer: inout CellBuffer, _ region: Region) {
     let headerStyle = Style(.header)
     buffer.fill(region, with: Cell(" ", headerStyle))
-    let rightSpans = faultStatusSpans(region.columns) + [Span(" ", headerStyle)]
+    let rightSpans = rightSpans(in: region)
     buffer.put(rightSpans, endingAt: region.endX, y: region.y)
-    let availableWidth = region.columns - rightSpans.columns - 2
+    let availableWidth = leftWidth(in: region, beside: rightSpans)
     var usedColumns = 1
     for item in leftItems(availableWidth) where usedColumns < availableWidth {
       buffer.put(
@@ -60,18 +85,11 @@ struct HeaderDrawing: Drawing {
   /// to the timeline row.
   private func leftItems(_ availableWidth: Int) -> [Span] {
     let viewLabels = scene.currentViewLabels
-    let playbackText =
-      switch scene.playback.direction {
-      case .forwards: "\(text(glyphs.running)) running \(scene.preferences.speed.label)"
-      case .backwards: "\(text(glyphs.arrowLeft)) back \(scene.preferences.speed.label)"
-      case nil: "\(text(glyphs.paused)) paused"
-      }
     let (view, primary, shortView): (Span, Span, Span) = (
       item(viewLabels.viewLabel), item(viewLabels.primaryLabel), item(viewLabels.shortLabel)
     )
-    let (time, playbackLabel): (Span, Span) = (
-      item("\(scene.now.roundedSecondsText) s", .time), item(playbackText)
-    )
+    let time: Span = item("\(scene.now.roundedSecondsText) s", .time)
+    let playbackLabel: Span = playbackLabel
     let essentialItems: [Span] = [view, primary, time]
     let sizeLabelCandidates: [Span] = clusterSizeLabels.map { item($0, .members) }
     // If the cluster can be reconfigured, keep its membership visible even in a narrow header.

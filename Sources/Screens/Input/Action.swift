@@ -21,18 +21,16 @@ package enum Action: Hashable, Sendable {
   /// Moves through the history by this many screen columns of the timeline bar; a negative count
   /// moves back.
   case moveOnTimeline(Int)
-  /// Starts or pauses playback.
-  ///
-  /// In a lesson or the tour, it continues to the next part instead. After an exercise is solved,
-  /// it opens the next exercise, if there is one.
+  /// Does the current ``SpaceJob``, which is usually to run or to pause.
   case continueOrPause
-  /// Goes back to the previous point at which the lesson or tour waited for the user.
+  /// Goes back to the previous stop of a lesson or an answer; elsewhere, acts as `listFaults`.
   case goBackInLesson
-  /// Replays the simulation without one of the user's commands.
-  ///
-  /// If the user has rewound to just before a command, that command is left out. Otherwise the user
-  /// picks one of the commands that injected a fault.
-  case replayWithoutCommand
+  /// Takes back the user's last command or question or, in the past, the command that comes next.
+  case undo
+  /// Opens the list from which the user picks an earlier fault to replay the run without.
+  case listFaults
+  /// Starts a new session as the program does without a file, and keeps this one to return to.
+  case startOver
   /// Opens or closes the window that compares two branches side by side.
   case compareBranches
   /// Opens or closes the menu of events to jump to.
@@ -123,16 +121,6 @@ extension Action {
     }
   }
 
-  /// The direction in which the action moves between the stops of a lesson or an answer, if it does.
-  var directionBetweenStops: Int? {
-    switch self {
-    case .continueOrPause: 1
-    case .goBackInLesson: -1
-    case .pageUpOrDown(let direction): direction
-    default: nil
-    }
-  }
-
   /// Whether the action applies to the selected in-flight message.
   var actsOnMessage: Bool {
     switch self {
@@ -173,7 +161,11 @@ package enum UpdateEffect: Hashable, Sendable {
   case startCluster(Configuration)
   /// Answer a question in a new session, and keep the current one to return to.
   case askInNewSession(NewSession)
-  /// Return to the session in which the current session's question was asked.
+  /// Start the session with which the program starts, and keep the current one to return to.
+  case startOver
+  /// Return to the session that a question or `startOver` has replaced.
   case returnToEarlierSession
+  /// Reverse `returnToEarlierSession`.
+  case returnToLaterSession
   case quit
 }

@@ -63,7 +63,7 @@ indirect enum DeferredAction {
   case search(SearchCommand), recordNearestMiss(Attack)
   case goToBranch(Int), goToLessonStop(Int), goToPreviousLessonStop
   case playAnswer(question: Int?)
-  case pause, setSpeed(Speed)
+  case suspendRun, setSpeed(Speed)
   case open(any Window), closeWindow
   /// Opens the command prompt with this text already typed.
   case openPrompt(String)
@@ -117,7 +117,7 @@ extension Model {
     case .goToLessonStop(let stopIndex): goTo(stop: stopIndex)
     case .goToPreviousLessonStop: goToPreviousStop()
     case .playAnswer(let number): playAnswer(toQuestion: number)
-    case .pause: isRunning = false
+    case .suspendRun: suspendRun()
     case .setSpeed(let speed): preferences.speed = speed
     case .open(let newWindow): window = newWindow
     case .closeWindow: overlay = nil

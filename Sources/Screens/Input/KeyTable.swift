@@ -8,15 +8,27 @@ package enum KeyTable {
     playbackBindings + replicaBindings + messageBindings + displayBindings
     + Tab.allCases.flatMap { $0.definition.keys } + generalBindings
 
-  /// The few actions that are enough to ask a question and to understand the answer, in that order.
-  static let essentials: [(action: Action, text: String)] = [
-    (.faultMenu, "Ask what if: type a few letters, then press Enter"),
-    (.stepToSignificantEvent(1), "Step forward"), (.stepToSignificantEvent(-1), "Step back"),
-    (.next(.round), "Go forward one round (also Shift-→)"),
-    (.outcome, "See the outcome; space then plays it in rounds"),
-    (.explainProgress, "Ask why"), (.replayWithoutCommand, "Take the question back"),
-    (.selectReplica(0), "Select a replica"), (.crash, "Crash it"), (.delay, "Delay its messages"),
-    (.equivocate, "Make it equivocate"),
+  /// The sections of the help's first page.
+  static let essentials: [(title: String, keys: [(action: Action, text: String)])] = [
+    (
+      "Run, break, undo, start over",
+      [
+        (.continueOrPause, "Run or pause; an idle cluster gets a new request"),
+        (.toggleLoad, "Start or stop continuous traffic"),
+        (.selectReplica(0), "Select a replica"), (.crash, "Crash it, or restart it"),
+        (.delay, "Delay its messages"), (.equivocate, "Make it equivocate"),
+        (.undo, "Undo your last command"), (.startOver, "Start over"),
+      ]
+    ),
+    (
+      "Step and ask",
+      [
+        (.stepToSignificantEvent(1), "Step forward one event; ← steps back"),
+        (.faultMenu, "Ask what if: type a few words, then press Enter"),
+        (.outcome, "See the outcome; space then plays it in rounds"),
+        (.explainProgress, "Ask why"),
+      ]
+    ),
   ]
 
   private static let replicaBindings = [
@@ -168,7 +180,8 @@ package enum KeyTable {
       "n", .sendRequest, "request", "send a new client request", in: .general,
       command: "request alice append x a", footerPriority: 4),
     KeyBinding(
-      "a", .toggleLoad, "auto", "send requests at regular intervals", "press again to stop",
+      "a", .toggleLoad, "auto", "start traffic, which is a request every 300 ms, and run",
+      "press again to stop the traffic",
       in: .general,
       command: "load 300ms", footerPriority: 19),
     KeyBinding(
@@ -214,11 +227,13 @@ extension KeyTable {
   static let playbackBindings = [
     KeyBinding(
       [.character(" ")], "space", .continueOrPause, "run",
-      "run or pause", "in a lesson or on an outcome, go to the next stop",
+      "run or pause; on an idle cluster, send a request first",
+      "in a lesson or on an outcome, go to the next stop",
       in: .playback, footerPriority: 1),
     KeyBinding(
       [.backspace], "Bksp", .goBackInLesson, "stop back",
-      "go back to the lesson's previous stop", "outside a lesson, take a fault back",
+      "list the faults, to replay the run without one",
+      "in a lesson or an answer, go to the previous stop",
       in: .playback),
     KeyBinding(
       [.right], "→", .stepToSignificantEvent(1), "forward",
@@ -318,9 +333,13 @@ extension KeyTable {
     KeyBinding("_", .slower, "slower", "run slower", in: .playback),
     KeyBinding("\"", .addNote, "note", "add a note to the current step", in: .playback),
     KeyBinding(
-      [.character("U"), .delete], "U Del", .replayWithoutCommand, "take back",
-      "take back the latest question, the command that comes next, or a fault that you choose",
-      "the run goes on in a new branch", in: .playback, command: "retract", footerPriority: 0
+      [.character("U"), .delete], "U Del", .undo, "take back",
+      "undo your last command or question or, in the past, the command that comes next",
+      ":redo brings it back", in: .playback, footerPriority: 0
+    ).allowedToBeUnbound,
+    KeyBinding(
+      [.control("r")], "Ctrl-R", .startOver, "new session", "start over with a new cluster",
+      "undo returns to this one", in: .playback, command: "new-session", footerPriority: 0
     ).allowedToBeUnbound,
     KeyBinding(
       "v", .compareBranches, "compare", "compare two branches of the history side by side",

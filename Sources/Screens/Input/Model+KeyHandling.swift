@@ -14,6 +14,7 @@ extension Model {
     // Cancel the current step's animation, so that the user's input does not have to wait for it.
     if input != .tick { playback.stepAnimation = nil }
     if isWorking, let response = handleInputWhileBusy(input) { return response }
+    if input != .tick { noteStateBeforeInput() }
     switch input {
     case .tick:
       tick()
@@ -38,21 +39,23 @@ extension Model {
     case .paste(let text):
       // Pasted text is never interpreted as key presses.
       return isPromptOpen ? paste(text) : .none
-    case .key(var key):
-      // Where rounds are out of reach, Shift makes no difference to an arrow.
-      if key == .shiftLeft || key == .shiftRight,
-        isPromptOpen || window?.allows(.next(.round)) == false
-      {
-        key = key == .shiftLeft ? .left : .right
-      }
-      if key == .control("c") { return .quit }
-      if key == .control("l") { return .redraw }
-      if isPromptOpen {
-        notice = nil
-        return handlePaletteKey(key)
-      }
-      return handle(key)
+    case .key(let key): return dispatch(withoutShiftInText(key))
     }
+  }
+
+  /// In a line of text, Shift makes no difference to an arrow.
+  private func withoutShiftInText(_ key: Key) -> Key {
+    guard isPromptOpen || window?.search != nil else { return key }
+    return key == .shiftLeft ? .left : key == .shiftRight ? .right : key
+  }
+
+  private mutating func dispatch(_ key: Key) -> UpdateEffect {
+    if key == .control("c") { return .quit }
+    if key == .control("l") { return .redraw }
+    if startsOverAnywhere(key) { return startOver() }
+    guard isPromptOpen else { return handle(key) }
+    notice = nil
+    return handlePaletteKey(key)
   }
 
   /// Brings the tabs, the lesson and the open window up to date after an input.
@@ -60,6 +63,8 @@ extension Model {
   /// Also continues to scan the history for the data that they display.
   mutating func refreshDerivedState(_ beforeInput: (moment: Moment, world: World)) {
     updatePreviousWorld(beforeInput)
+    refreshActionLog()
+    resumeRunAfterMenu()
     historyCache.scannedUpToStep = nil
     if selectedInFlightMessage == nil { cursor.focus = .replicas }
     if !showsClients { cursor.client = nil }
@@ -71,6 +76,7 @@ extension Model {
     refreshLesson()
     refreshOutcome()
     refreshRounds()
+    refreshHeadline()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
     refreshDiagnoses()
     let requiredHistoryData: [HistoryLookup] =
@@ -83,6 +89,7 @@ extension Model {
 
   mutating func handle(_ key: Key) -> UpdateEffect {
     if continuesLessonRestart(key) { return .none }
+    let hadNotice: Bool = notice != nil
     (notice, playback.skippedEventCount) = (nil, 0)
     if overlay == nil, beginAnswer(with: key) { return .none }
     if typeIntoFilter(key) { return .none }
@@ -91,33 +98,32 @@ extension Model {
       isHandled = $0.handle($0.receivesRawKeys ? key : $1.scene.keys.defaultKey(key), &$1)
     }
     if isHandled { return effect }
-    guard let action = action(for: key) else {
-      if case .character(let character) = key {
-        showError(Self.unboundKeyMessage(character))
-      } else if key == .wordLeft || key == .wordRight {
-        showError("this key selects a sequence number on the Cluster tab")
-      }
+    guard let action = keys.action(for: key, on: tab) else {
+      showError(Self.message(forUnbound: key))
       return .none
     }
-    if let window, !window.allows(action) {
-      showError("this key does not work while a window is open; press Esc to close it")
-      return .none
-    }
+    guard action == .close else { return performClosingWindow(action) }
+    if !handleEscape(), !hadNotice { notice = Notice("there is nothing to close; press q to quit") }
+    return .none
+  }
+
+  /// Performs the action of a key or a click, after closing a window that has no use for it.
+  mutating func performClosingWindow(_ action: Action) -> UpdateEffect {
     // While a window is open, the quit key closes only the window.
     if action == .quit, overlay != nil {
       overlay = nil
       return .none
     }
+    if window?.staysOpen(for: action) == false { overlay = nil }
     return perform(action)
   }
 
-  /// Returns the key's action in the current state.
-  ///
-  /// A Mac's delete key sends Backspace, so that key acts as Del wherever it has no other use.
-  private func action(for key: Key) -> Action? {
-    key == .backspace && lesson == nil && teachingAids.tour == nil && teachingAids.answer == nil
-      && activeFilter == nil
-      ? .replayWithoutCommand : keys.action(for: key, on: tab)
+  private static func message(forUnbound key: Key) -> String {
+    switch key {
+    case .character(let character): unboundKeyMessage(character)
+    case .wordLeft, .wordRight: "this key selects a sequence number on the Cluster tab"
+    default: "\(key.label.isEmpty ? "this key" : key.label) does nothing here; press ? for help"
+    }
   }
 
   /// Names the script of a letter that is not Latin, because the Cyrillic `с` looks like `c`.
@@ -138,47 +144,19 @@ extension Model {
       showError(rejection)
       return .none
     }
-    if let direction = action.directionBetweenStops {
-      if movesThroughAnswer(direction), !isRunning {
-        moveThroughAnswer(direction)
-        return .none
-      }
-      teachingAids.answer = nil
-    }
-    let outcomeWindow: OutcomeWindow? = window as? OutcomeWindow
-    if window?.closesForOtherActions == true, !action.isGlobal, action != .enterBigMode,
-      action != .leaveBigMode
-    {
-      overlay = nil
-    }
     switch action {
     case .forward: stepForward()
     case .back: performHistoryCommand(.back(1))
     case .stepToSignificantEvent(let direction):
       if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
-    // A presentation clicker sends only Page Up and Page Down, so these keys move between lesson
-    // stops, the points at which a lesson waits.
-    case .pageUpOrDown(let distance) where lesson != nil:
-      if distance > 0 { goToNextStop() } else { goToPreviousStop() }
-    case .pageUpOrDown(let distance):
-      if distance > 0 { stepForward() } else { performHistoryCommand(.back(1)) }
+    case .pageUpOrDown(let direction): moveToStopOrStep(direction)
     case .next(let target): begin(PendingWork(.next(target), in: history))
     case .previous(let target): performHistoryCommand(.previous(target))
     case .moveOnTimeline(let distance): moveOnTimelineBar(by: distance)
     case .goToStart: goToInitialPosition()
     case .goToEnd: goToEnd()
-    case .continueOrPause where hasSolvedTask:
-      if let exercise = nextExercise { return .open(exercise.path) }
-      showExercises()
-    case .continueOrPause where lesson != nil && !isSolvingExercise: goToNextStop()
-    case .continueOrPause where teachingAids.tour != nil: moveTour(by: 1)
-    case .goBackInLesson where teachingAids.tour != nil: moveTour(by: -1)
-    // Space pauses playback, whether it is running forwards or backwards.
-    case .continueOrPause: if isRunning { isRunning = false } else { runOrPause() }
-    case .goBackInLesson
-    where lesson == nil && activeFilter?.isEmpty == true && !display.isPlainMode:
-      showError("the search is empty")
-    case .goBackInLesson: goToPreviousStop()
+    case .continueOrPause: return performSpaceJob()
+    case .goBackInLesson: goToPreviousStopOrListFaults()
     case .compareBranches: toggleBranchComparison()
     case .toggleJumpMenu: toggle(JumpWindow())
     case .invariants: window = InvariantsWindow()
@@ -224,7 +202,9 @@ extension Model {
     case .tabSpecific(let tabAction): return tabAction.action.perform(on: &self)
     case .actionsMenu: openActionsMenu()
     case .inspectMessage(let id): showMessage(id)
-    case .replayWithoutCommand: return takeBack()
+    case .undo: return undo()
+    case .listFaults: listFaults()
+    case .startOver: return startOver()
     case .togglePaneZoom: toggleZoom()
     case .enterBigMode: setBigMode(true)
     case .leaveBigMode: setBigMode(false)
@@ -239,11 +219,7 @@ extension Model {
     case .showReplicaState:
       selectRecipientOfSelectedMessage()
       toggle(StateWindow())
-    case .explainProgress where outcomeWindow?.showsEvidence == false:
-      window = OutcomeWindow(showsEvidence: true)
-    case .explainProgress:
-      selectRecipientOfSelectedMessage()
-      toggleWhyWindow(about: outcomeWindow == nil ? nil : shownOutcome?.explainedSequence)
+    case .explainProgress: explainProgress()
     case .faultMenu: toggleWhatIfMenu()
     case .crash, .restart, .equivocate, .silence, .delay, .fireTimer, .toggleMembership, .drop,
       .deliver, .hold,
@@ -251,7 +227,7 @@ extension Model {
       actOnSelection(action)
     case .endView: performPlanned(.endView)
     case .sendRequest: sendNewRequest()
-    case .toggleLoad: toggleAutomaticRequests()
+    case .toggleLoad: toggleTraffic()
     case .toggleSimulationDetails: display.wantsDetails = !display.showsDetails
     case .nextTheme: switchToNextTheme()
     case .toggleASCII: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
@@ -260,18 +236,38 @@ extension Model {
     case .legend:
       window = HelpWindow(scrollOffset: HelpTextBuilder(scene: Scene(self)).legendStartRow)
     case .tour: toggleTour()
-    case .close: handleEscape()
+    case .close: _ = handleEscape()
     case .redraw: return .redraw
     case .quit: return .quit
     }
     return .none
   }
 
-  /// Handles the Escape key.
+  /// A presentation remote sends only Page Up and Page Down, so these keys move between stops.
+  private mutating func moveToStopOrStep(_ direction: Int) {
+    if movesThroughAnswer(direction), !isRunning { return moveThroughAnswer(direction) }
+    leaveAnswer()
+    if lesson != nil {
+      if direction > 0 { goToNextStop() } else { goToPreviousStop() }
+    } else {
+      if direction > 0 { stepForward() } else { performHistoryCommand(.back(1)) }
+    }
+  }
+
+  private mutating func goToPreviousStopOrListFaults() {
+    let hasStops: Bool = teachingAids.answer != nil || lesson?.isTaught == true
+    if hasStops, window?.search == nil { return moveToStopOrStep(-1) }
+    if display.isPlainMode { return goToPreviousStop() }
+    if activeFilter?.isEmpty == true { return showError("the search is empty") }
+    guard case .nextCommand? = undoTarget else { return listFaults() }
+    _ = undo()
+  }
+
+  /// Handles the Escape key, and returns false if it has changed nothing.
   ///
   /// It dismisses the first of these that is active: a window, an answer, a quiz, the zoom, the introductory
   /// tour, a search or a selection. If none is active, it returns to the Cluster tab.
-  private mutating func handleEscape() {
+  private mutating func handleEscape() -> Bool {
     if overlay != nil {
       if window is OutcomeWindow { teachingAids.answer = nil }
       overlay = nil
@@ -282,18 +278,25 @@ extension Model {
       notice = Notice(
         "\(quizSession.correctCount) of \(quizSession.answeredCount) answers were correct")
     } else if display.isZoomed {
-      display.isZoomed = false
+      zoomOut()
     } else if teachingAids.tour != nil {
       leaveTour()
     } else if activeFilter?.isEmpty == false {
       withContext { $0.tabs[$0.tab].setSearchFilter(SearchFilter(), in: $1.scene) }
     } else {
-      var isHandled: Bool = false
-      withContext { isHandled = $0.tabs[$0.tab].handleEscape(&$1) }
-      if isHandled { return }
-      if selection == .replica(replica) { cursor.tab = .cluster }
-      showReplica(replica)
+      return clearSelectionOrLeaveTab()
     }
+    return true
+  }
+
+  private mutating func clearSelectionOrLeaveTab() -> Bool {
+    var isHandled: Bool = false
+    withContext { isHandled = $0.tabs[$0.tab].handleEscape(&$1) }
+    if isHandled { return true }
+    let before: ScreenSelection = cursor
+    if selection == .replica(replica) { cursor.tab = .cluster }
+    showReplica(replica)
+    return cursor != before || tab != .cluster
   }
 
   private mutating func changeSpeed(_ speed: Speed?, _ limitMessage: String) {

@@ -12,6 +12,7 @@ extension Model {
     guard !isPromptOpen else { return .none }
     switch (mouseEvent.button, mouseEvent.action) {
     case (.left, .press): return click(mouseEvent.position)
+    case (.right, .press): openActionsMenu(at: mouseEvent.position)
     case (.left, .drag) where playback.isScrubbing: dragTimeline(to: mouseEvent.position)
     case (.wheelUp, .press): handleWheel(.up, at: mouseEvent.position)
     case (.wheelDown, .press): handleWheel(.down, at: mouseEvent.position)
@@ -24,8 +25,7 @@ extension Model {
   mutating func click(_ position: Position) -> UpdateEffect {
     notice = nil
     lesson?.restartConfirmation = nil
-    let clickedPart = parts(of: self, display.size).last { $0.region.contains(position) }
-    switch clickedPart?.target(at: position) {
+    switch target(at: position) {
     case .replica(let id): selectOrOpenMenu { $0.selectReplica(id) }
     case .client(let id): selectOrOpenMenu { $0.selectClient(id) }
     case .message(let id): selectOrOpenMenu { $0.cursor.select(messageID: id) }
@@ -42,10 +42,30 @@ extension Model {
     case .phaseCell(let id, let cell):
       cursor.select(id)
       (cursor.sequence, window) = (cell.sequence, WhyWindow(cell: cell))
-    case .action(let action): return perform(action)
+    case .action(let action): return performClosingWindow(action)
     case nil: break
     }
     return .none
+  }
+
+  private func target(at position: Position) -> ClickTarget? {
+    parts(of: self, display.size).last { $0.region.contains(position) }?.target(at: position)
+  }
+
+  /// Selects the item under the pointer, and opens its actions menu.
+  private mutating func openActionsMenu(at position: Position) {
+    notice = nil
+    switch target(at: position) {
+    case .replica(let id), .sequence(_, let id), .phaseCell(let id, _): selectReplica(id)
+    case .client(let id): selectClient(id)
+    case .message(let id): cursor.select(messageID: id)
+    case .selectableItem(let action): _ = perform(action)
+    case .action(.tabSpecific(let tabAction)):
+      guard case .clickLogLine(let id, _)? = tabAction.action as? ClusterAction else { return }
+      selectReplica(id)
+    case .action, .timelineStep, .window, nil: return
+    }
+    _ = performClosingWindow(.actionsMenu)
   }
 
   /// Selects the clicked item, or opens its actions menu if it was already selected.

@@ -16,8 +16,7 @@ extension Model {
     }
     guard var copy = window else { return !beginsAnswer(key) }
     var context: ActionContext = ActionContext(scene)
-    return copy.allows(action)
-      && !copy.handle(copy.receivesRawKeys ? key : keys.defaultKey(key), &context)
+    return !copy.handle(copy.receivesRawKeys ? key : keys.defaultKey(key), &context)
   }
 
   /// Whether the open scenario has no stop left to go to.
@@ -26,24 +25,18 @@ extension Model {
     return lesson.latestStopIndex(in: history) == lesson.reachedStops.count - 1
   }
 
-  var isBeforeLessonsFirstStep: Bool { history.end == 0 && lesson?.isOver == false }
+  var isBeforeLessonsFirstStep: Bool {
+    history.end == 0 && lesson?.isOver == false && lesson?.isTaught == true
+  }
 
   private func hasEffect(_ action: Action, _ scene: Scene) -> Bool {
     switch action {
-    case .continueOrPause where movesThroughAnswer(1):
-      teachingAids.answer.map { $0.neighbour(1, of: history.step) != nil } ?? true
-    case .continueOrPause: !isPastLastStop
+    case .continueOrPause: spaceJob != nil
     case .stepToSignificantEvent(-1), .previous: history.step > 0
-    case .replayWithoutCommand:
-      lesson == nil
-        && history.eventFlags(in: 0...history.step, along: history.path(of: history.branch))
-          .contains(.fault)
-        || playback.hasEarlierSession
-        || history.latestQuestion.map {
-          !$0.opensSession && $0.start >= stepOfLatestStop
-            && ($0.isTakenBackWhole || !$0.words.isEmpty)
-        } == true
-    case .outcome, .next(.round): !isBeforeLessonsFirstStep
+    case .undo: undoTarget != nil
+    case .outcome: !isBeforeLessonsFirstStep
+    case .stepToSignificantEvent(1), .next(.round):
+      history.step < history.end || world.nextEvent != nil
     case .down: !scene.inFlight.isEmpty
     case .compareBranches where history.branches.count == 1: false
     case .onTab(QuorumsAction.selectNextVote): scene.world.supports(.certificates)

@@ -3,8 +3,9 @@
 /// Most hints have two wordings: a key to press in the full-screen interface, and a command to type
 /// in the line-based `--plain` mode.
 package enum NextStepHint {
-  case request, requestOrCommand, continueStepping, begin, outcome, question, earlierSession
-  case takeBack, listQuestions
+  case request, requestAndRun, requestOrCommand, continueStepping, begin, outcome, question,
+    earlierSession
+  case takeBack, redo, listQuestions, playFile
   case nextLessonStop, continueToStop, retry, afterLesson
   case openDemo, otherBranches, restartLesson
   case conditionHolds, conditionFails
@@ -14,10 +15,13 @@ package enum NextStepHint {
   var fullScreenText: String {
     switch self {
     case .request: "press n to send a new request"
+    case .requestAndRun: "press space to send a request"
     case .requestOrCommand: "press n to send a new request, : to type a command"
     case .outcome: "press O for the outcome"
     case .question: "press b to ask another question"
-    case .takeBack: "press U to take the question back"
+    case .takeBack: "press U to undo the question"
+    case .redo: "type :redo to bring it back"
+    case .playFile: "press space to play the file's commands"
     case .listQuestions: "press J"
     case .earlierSession: "press U to return"
     case .continueStepping: "press → to continue"
@@ -25,7 +29,7 @@ package enum NextStepHint {
     case .nextLessonStop: "press space for the lesson's next stop"
     case .continueToStop: "press space to continue to the stop"
     case .retry: "press space to try again"
-    case .afterLesson: "press . to keep running, Backspace to go back, q to quit"
+    case .afterLesson: "press space to keep running, Backspace to go back, q to quit"
     case .openDemo: "press S to list the demos"
     case .otherBranches: "press o to switch"
     case .restartLesson: "type :open again to restart the lesson"
@@ -41,11 +45,13 @@ package enum NextStepHint {
   /// The wording for the line-based `--plain` mode.
   var plainModeText: String {
     switch self {
-    case .request: "type `request alice append x b` to send a request"
+    case .request, .requestAndRun: "type `request alice append x b` to send a request"
     case .requestOrCommand: "type `request alice append x b` to send a request"
     case .outcome: "type `outcome` for the result"
     case .question: "type `what-if` to ask another question"
     case .takeBack: "type `take-back` to take the question back"
+    case .redo: "type `redo` to bring it back"
+    case .playFile: "press Enter to play the file's commands"
     case .listQuestions: "type `questions`"
     case .earlierSession: "type `take-back` to return"
     case .continueStepping: "type `step` to continue"
@@ -80,6 +86,7 @@ extension SharedState {
     {
       return "type :questions"
     }
+    if hint == .nextLessonStop, lesson?.isTaught == false { return self.hint(.playFile) }
     return display.isPlainMode ? hint.plainModeText : hint.fullScreenText
   }
 }

@@ -103,7 +103,12 @@ extension Model {
     if activeFilter?.isEmpty == true, [.up, .down].contains(keys.defaultKey(key)) { return false }
     // The user's own binding of a Ctrl key comes before its use for editing.
     if case .control = key, key != .control("u"), keys.isRebound(key) { return false }
-    if window != nil { return window?.setSearchFilter(filter, after: key) == true }
+    let isUnchanged: Bool = filter == activeFilter
+    if window != nil {
+      guard window?.setSearchFilter(filter, after: key) == true else { return false }
+      if isUnchanged { showError(Self.unchangedSearchReason) }
+      return true
+    }
     if case .character(let character) = key, character.isUppercase, !typesCapital(key) {
       if activeFilter?.text.last?.isLetter != true {
         interruptedSearch = InterruptedSearch(tab: tab, filter: filter)
@@ -111,8 +116,11 @@ extension Model {
       return false
     }
     withContext { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
+    if isUnchanged { showError(Self.unchangedSearchReason) }
     return true
   }
+
+  private static let unchangedSearchReason: String = "the search text ends here"
 }
 
 extension Model {

@@ -26,7 +26,7 @@ struct LessonDrawing: Drawing {
         longestTexts: [text],
         detailLines: questionOrAssignmentLines)
     }
-    if let lesson = scene.lesson, scene.teachingAids.answer == nil,
+    if let lesson = scene.lesson, lesson.isTaught, scene.teachingAids.answer == nil,
       lesson.hasText || lesson.reachedStops.isEmpty || lesson.assignmentProgress != nil
         || scene.activeQuestion != nil
     {
@@ -45,11 +45,12 @@ struct LessonDrawing: Drawing {
         detailLines: questionOrAssignmentLines)
     }
     return scene.teachingAids.tour.map { tour in
-      let texts = Tour.instructionTexts.map {
-        scene.asciiIfNeeded(scene.keys.replacingKeyNames($0)) + " Esc leaves the tour."
+      let texts = Tour.Step.allCases.map {
+        scene.asciiIfNeeded(scene.keys.replacingKeyNames($0.instruction)) + " Esc leaves the tour."
       }
+      let index: Int = tour.step.rawValue
       return Narration(
-        text: texts[tour.step], progressLabel: "\(tour.step + 1)/\(texts.count)",
+        text: texts[index], progressLabel: "\(index + 1)/\(texts.count)",
         longestTexts: texts)
     }
   }

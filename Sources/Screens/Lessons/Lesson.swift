@@ -115,6 +115,8 @@ package struct Lesson: Sendable {
   /// The index of the lesson stop that the user is skipping ahead to; nil if no skip is in
   /// progress.
   var targetStopIndex: Int?
+  /// Whether the user has asked for the outcome, which comes once the file's commands have played.
+  var awaitsOutcome: Bool = false
   /// Set if the restart key was just pressed, so that a second press restarts the lesson.
   var restartConfirmation: RestartConfirmation?
   /// The number of hints shown for the current assignment.
@@ -137,6 +139,9 @@ package struct Lesson: Sendable {
       }
     }
   }
+
+  /// Whether the file is a lesson, and not only a list of commands.
+  package var isTaught: Bool { hasText || !stopLineIndices.isEmpty }
 
   var isOver: Bool { nextLineIndex >= scenario.lines.count }
 
@@ -195,7 +200,8 @@ extension Model {
     {
       showError("reach the goals first; \(hint(.help))")
     } else if lesson.isOver {
-      showError("the lesson is over; \(hint(.afterLesson))")
+      let text: String = lesson.isTaught ? "the lesson is over" : "the file has no more commands"
+      showError("\(text); \(hint(.afterLesson))")
     } else {
       returnToLesson()
       playToNextLessonStop()

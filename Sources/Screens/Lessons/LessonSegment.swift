@@ -157,6 +157,10 @@ extension Model {
       }
       lesson?.targetStopIndex = nil
     }
+    if lesson?.awaitsOutcome == true {
+      lesson?.awaitsOutcome = false
+      if notice == nil { return beginSearch(.outcome) }
+    }
     defer { notice = notice ?? segment.warnings.first.map { Notice($0.description) } }
     let reachedStep = history.step
     if segment.isAnimated, notice == nil {
@@ -185,6 +189,7 @@ extension Model {
   /// Steps that were already simulated stay in the history.
   mutating func cancelPlayingLesson(_ segment: LessonSegment) {
     lesson?.targetStopIndex = nil
+    lesson?.awaitsOutcome = false
     _ = try? history.perform(.breakOff(nil))
     for condition in segment.initialBreakpoints { _ = try? history.perform(.breakAt(condition)) }
     guard let branch = history.branches.firstIndex(where: { $0.id == segment.startBranchID }) else {

@@ -23,6 +23,7 @@ extension Model {
     {
       cursor.select(first)
     }
+    actionLog.replicaBeforeSelecting = replica
     if let isBigMode = requestedDisplay.isBigMode { display.wantsBigMode = isBigMode }
     if let tabSelection = requestedDisplay.tabSelection { show(tabSelection) }
     // Scroll the Rules tab to any rule that the lesson highlights.

@@ -7,22 +7,29 @@ internal import Simulation
 /// Each step asks the user to do something, such as crash a replica. The tour checks the result,
 /// not which keys were pressed.
 package struct Tour: Hashable, Sendable {
-  /// The index in `instructionTexts` of the instruction being shown.
-  package internal(set) var step = 0
-  /// The simulation's step number when the current instruction first appeared.
-  var initialStep: Int
-  /// Whether the tour must not advance automatically, because the user went back to a tour step
-  /// that is already complete.
-  var requiresManualAdvance = false
+  enum Step: Int, CaseIterable, Sendable {
+    case run, crash, recover, undo, startOver
 
-  /// The instruction shown at each tour step.
-  static let instructionTexts = [
-    "Press b to ask \"what if\". Typing searches the menu; for now, press Enter to crash the primary.",
-    "Press Z or Shift-→ for the next round. The diagram draws it, and the bold line sums it up. Press → for one event.",
-    "Press O to run to the outcome. Capital and small letters are different keys.",
-    "Press space to play the answer, one round at a time. Press y to ask why, here or at any step.",
-    "Press U to take the question back.",
-  ]
+    var instruction: String {
+      switch self {
+      case .run: "Press space to run the cluster, and watch a request go through."
+      case .crash: "Now break it: press c to crash the primary."
+      case .recover: "Run a request with space, and watch a backup replace the primary."
+      case .undo: "Press U to undo the crash. That is a capital U."
+      case .startOver:
+        "Press Ctrl-R to start over. After that, b asks \"what if\", and O shows the outcome."
+      }
+    }
+  }
+
+  let step: Step
+  /// The simulation's step when the instruction appeared.
+  let initialStep: Int
+
+  init(_ step: Step, in world: World) {
+    self.step = step
+    initialStep = world.step
+  }
 }
 
 extension Model {
@@ -34,14 +41,11 @@ extension Model {
       leaveTour()
       return
     }
-    guard lesson == nil else {
+    guard lesson?.isTaught != true else {
       return showError(
-        "the tour cannot run while a lesson is open; press S and start a new cluster first"
-      )
+        "the tour cannot run while a lesson is open; press Ctrl-R to start over first")
     }
-    (teachingAids.tour, cursor.tab, overlay) = (
-      Tour(initialStep: history.step), .cluster, nil
-    )
+    (teachingAids.tour, cursor.tab, overlay) = (Tour(.run, in: world), .cluster, nil)
     notice = Notice("new to PBFT? press S, then Enter, for a five-minute introduction (lesson 0)")
   }
 
@@ -52,68 +56,28 @@ extension Model {
 
   /// Leaves the tour if the user has changed the cluster in a way that the tour did not ask for.
   mutating func leaveTour(unlessItExpects command: Command) {
-    guard let step = teachingAids.tour?.step else { return }
-    let isExpected: Bool =
-      switch command {
-      case .step, .run, .runUntil: true
-      case .crash: step == 0
-      case .request: step == 2
-      default: false
-      }
-    if !isExpected { teachingAids.tour = nil }
-  }
-
-  /// Moves the tour forwards or backwards by `distance` steps, whether or not the current step is
-  /// complete.
-  ///
-  /// Moving past the last step ends the tour.
-  mutating func moveTour(by distance: Int) {
-    guard let step = teachingAids.tour?.step else { return }
-    guard step + distance >= 0 else {
-      return showError("this is the first step of the tour; press Esc to leave")
-    }
-    guard step + distance < Tour.instructionTexts.count else {
-      endTour()
-      return
-    }
-    teachingAids.tour = Tour(step: step + distance, initialStep: history.step)
-    let isDone = isTourStepDone
-    teachingAids.tour?.requiresManualAdvance = distance < 0 && isDone
-  }
-
-  private mutating func endTour() {
+    guard let step = teachingAids.tour?.step, command.role != .neither else { return }
+    if case .crash = command, step == .run || step == .crash { return }
     teachingAids.tour = nil
-    notice = Notice(
-      "end of the tour; press b for your own question, S for lessons, ? for help")
   }
 
-  private var isTourStepDone: Bool {
-    guard let tour = teachingAids.tour else { return false }
+  private func hasFollowed(_ tour: Tour) -> Bool {
+    let hasCrash: Bool = cluster.replicas.contains(where: world.isCrashed)
+    let hasRunRequest: Bool = history.step > tour.initialStep && world.isAtRest
     return switch tour.step {
-    case 0: cluster.replicas.contains(where: world.isCrashed)
-    case 1: history.step > tour.initialStep
-    case 2: window is OutcomeWindow
-    case 3:
-      teachingAids.answer.map { $0.index == $0.stops.count - 1 } == true || window is WhyWindow
-        || window is QueryWindow
-        || (window as? OutcomeWindow)?.showsEvidence == true
-    default: history.branches.count > 1 && !cluster.replicas.contains(where: world.isCrashed)
+    case .run: hasRunRequest || hasCrash
+    case .crash: hasCrash
+    case .recover: hasRunRequest || !hasCrash
+    case .undo: !hasCrash
+    // Starting over ends the tour.
+    case .startOver: false
     }
   }
 
-  /// Moves to the next tour step once the user has followed the current instruction.
-  ///
-  /// The tour stays put if the user went back to reread a completed step, or while the program is
-  /// busy.
+  /// Moves on past each instruction that the user has followed.
   mutating func advanceTourIfStepDone() {
-    // Do not advance while an error is shown, so that the user can read it; Space still advances.
-    guard teachingAids.tour != nil, notice?.isError != true, !isWorking else { return }
-    guard isTourStepDone else {
-      teachingAids.tour?.requiresManualAdvance = false
-      return
+    while !isWorking, let tour = teachingAids.tour, hasFollowed(tour) {
+      teachingAids.tour = Tour.Step(rawValue: tour.step.rawValue + 1).map { Tour($0, in: world) }
     }
-    guard teachingAids.tour?.requiresManualAdvance == false else { return }
-    // Running to the outcome completes both the step about stepping and the next.
-    moveTour(by: teachingAids.tour?.step == 1 && window is OutcomeWindow ? 2 : 1)
   }
 }

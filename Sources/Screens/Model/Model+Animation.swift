@@ -10,11 +10,13 @@ struct PlaybackAnimation: Hashable, Sendable {
   let start: Instant
   /// The simulated time of each event that this animation spans.
   ///
-  /// All events but the last are background activity, such as periodic STATUS messages.
+  /// Without traffic, all but the last are background activity, such as periodic STATUS messages.
   let eventTimes: [Instant]
   /// Whether the last event concerns a message, usually its delivery, rather than a timer or a
   /// command.
   let endsWithDelivery: Bool
+  /// How many times as fast as usual simulated time passes.
+  let acceleration: Int
   /// The history position that playback has reached.
   ///
   /// The animation is discarded if the user moves to another position.
@@ -32,7 +34,8 @@ struct PlaybackAnimation: Hashable, Sendable {
   /// is higher for a message delivery, so that a slow message still looks slow.
   func lengthInMicroseconds(at speed: Speed) -> Double {
     // One playback interval (`speed.interval`) shows 20 ms of simulated time.
-    let playbackIntervalCount: Double = Double(end.microseconds - start.microseconds) / 20_000
+    let playbackIntervalCount: Double =
+      Double(end.microseconds - start.microseconds) / Double(20_000 * acceleration)
     return min(max(playbackIntervalCount, 1), endsWithDelivery ? 10 : 4)
       * Double(speed.interval.microseconds)
   }
@@ -67,6 +70,16 @@ extension Instant {
 }
 
 extension Model {
+  private static let trafficAcceleration: Int = 4
+
+  /// The significant events that one tick plays.
+  ///
+  /// Under traffic they grow with the messages of a request, so that requests finish at one rate.
+  private var eventsPerTick: Int {
+    guard world.loadInterval != nil, !isBeforeLessonStop else { return 1 }
+    return max(Self.trafficAcceleration, cluster.replicaCount * cluster.replicaCount / 4)
+  }
+
   /// The real time until the next playback tick.
   var playbackTickInterval: Duration {
     guard let currentAnimation = playback.animation else { return preferences.speed.interval }
@@ -80,7 +93,9 @@ extension Model {
 
   /// Advances playback by one tick, and returns the number of simulation steps that are now due.
   mutating func advanceFrame() -> Int {
-    guard var animation = playback.animation else { return preferences.speed.stepsPerTick }
+    guard var animation = playback.animation else {
+      return preferences.speed.stepsPerTick * eventsPerTick
+    }
     animation.progress +=
       Double(playbackTickInterval.microseconds)
       / animation.lengthInMicroseconds(at: preferences.speed)
@@ -107,11 +122,13 @@ extension Model {
       preferences.speed.stepsPerTick == 1
     else { return }
     var lookaheadModel: Model = self
-    let eventTimes: [Instant] = lookaheadModel.advancePastRoutineEvents()
+    var eventTimes: [Instant] = []
+    for _ in 0..<eventsPerTick { eventTimes += lookaheadModel.advancePastRoutineEvents() }
     guard !eventTimes.isEmpty else { return }
     playback.animation = PlaybackAnimation(
       firstStep: history.step, start: world.now, eventTimes: eventTimes,
       endsWithDelivery: lookaheadModel.history.recentEvents.last?.first?.kind.messageWithID != nil,
+      acceleration: min(eventsPerTick, Self.trafficAcceleration),
       historyPosition: positionInHistory(ofStep: history.step))
   }
 

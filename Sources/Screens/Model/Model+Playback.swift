@@ -5,7 +5,33 @@ extension Model {
   /// Whether playback is running, in either direction.
   package internal(set) var isRunning: Bool {
     get { playback.direction != nil }
-    set { playback.direction = newValue ? .forwards : nil }
+    set {
+      playback.direction = newValue ? .forwards : nil
+      playback.isSuspended = false
+    }
+  }
+
+  /// Pauses the run while a menu is open, because its entries are worked out for one state.
+  mutating func suspendRun() {
+    playback.isSuspended = playback.isSuspended || playback.direction == .forwards
+    playback.direction = nil
+  }
+
+  mutating func resumeRunAfterMenu() {
+    if playback.isSuspended, overlay == nil, !isWorking { isRunning = true }
+  }
+
+  /// Pauses the run if the steps after `start` have violated an invariant or reached a breakpoint.
+  mutating func pauseIfCommandsStopRun(after start: Int) {
+    guard isRunning || playback.isSuspended, start < history.step else { return }
+    let marks: StepMarks = history.eventFlags(
+      in: (start + 1)...history.step, along: history.path(of: history.branch))
+    if marks.contains(.violation) {
+      isRunning = false
+      reportViolation()
+    } else if history.stoppedAt != nil || playback.direction == .backwards {
+      isRunning = false
+    }
   }
 
   /// Starts forward playback, or pauses it if it is already running.
@@ -48,7 +74,9 @@ extension Model {
   private mutating func tickForwards() {
     for _ in 0..<advanceFrame() {
       let step = history.step
+      guard step < history.end || world.nextEvent != nil else { return isRunning = false }
       guard advance() else { return }
+      advanceHeadline()
       let historyPosition = positionInHistory(ofStep: history.step)
       playback.animation?.historyPosition = historyPosition
       showNoteBetweenSteps(from: step, to: history.step)

@@ -65,9 +65,23 @@ extension Model {
       world.newRequests(of: [sender ?? cursor.client ?? clientInQuestion ?? client.id]))
   }
 
-  /// Starts or stops sending client requests automatically every 300 ms.
-  mutating func toggleAutomaticRequests() {
-    performCommand(.load(every: world.loadInterval == nil ? .milliseconds(300) : nil))
+  /// Sends the request that a run or an outcome needs, which undo does not count as a command.
+  mutating func sendAutomaticRequest(from sender: ClientID? = nil) {
+    let earlierActivity: ActionLog.Activity? = actionLog.activity
+    sendNewRequest(from: sender)
+    actionLog.activity = earlierActivity ?? .automaticRequest
+  }
+
+  /// Starts a request every 300 ms and runs, or stops those requests.
+  mutating func toggleTraffic() {
+    guard world.loadInterval == nil else {
+      performCommand(.load(every: nil), explaining: "the traffic stops")
+      return
+    }
+    let hasStarted: Bool = performCommand(
+      .load(every: .milliseconds(300)),
+      explaining: display.isPlainMode ? nil : "press a again to stop the traffic")
+    if hasStarted, !display.isPlainMode { isRunning = true }
   }
 }
 

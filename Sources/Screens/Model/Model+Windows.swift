@@ -50,14 +50,28 @@ extension Model {
         selection.copies.first.map(notInFlightReason)
           ?? "\(selection.name) is selected, and has no actions")
     }
-    (window, isRunning) = (menu, false)
+    window = menu
+    suspendRun()
+  }
+
+  /// Shows the evidence for an open outcome, or else opens or closes the Why window.
+  mutating func explainProgress() {
+    guard let outcomeWindow = window as? OutcomeWindow else {
+      selectRecipientOfSelectedMessage()
+      return toggleWhyWindow()
+    }
+    if outcomeWindow.showsEvidence {
+      toggleWhyWindow(about: shownOutcome?.explainedSequence)
+    } else {
+      window = OutcomeWindow(showsEvidence: true)
+    }
   }
 
   /// Opens or closes the Why window, which explains a replica's progress.
   ///
   /// There is little to explain about a crashed replica, so a running one is selected instead, if
   /// there is one. The user can select the crashed replica again by pressing its number.
-  mutating func toggleWhyWindow(about sequence: SequenceNumber? = nil) {
+  private mutating func toggleWhyWindow(about sequence: SequenceNumber? = nil) {
     if window is WhyWindow { return overlay = nil }
     if let client = cursor.client, sequence == nil {
       return toggle(QueryWindow(query: .client(client)))

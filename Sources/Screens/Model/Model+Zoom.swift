@@ -8,13 +8,19 @@ extension Model {
       return showError("a window is open; press Esc to close it, then z to zoom")
     }
     guard tab != .start else { return showError("the Start tab cannot be zoomed") }
-    display.isZoomed.toggle()
-    guard display.isZoomed else { return }
+    guard !display.isZoomed else { return zoomOut() }
+    display.isZoomed = true
     let paneDescription =
       tab != .cluster
       ? "the \(tab.title) tab"
       : cursor.focus == .messages ? "the messages" : "\(replica)"
     notice = Notice("zoomed in on \(paneDescription); press z or Esc to go back")
+  }
+
+  mutating func zoomOut() {
+    display.isZoomed = false
+    // Some tabs look the same either way.
+    if tab != .cluster { notice = Notice("zoomed out") }
   }
 
   /// Switches big mode, the enlarged layout for projectors, on or off.

@@ -22,6 +22,7 @@ package struct Model: SharedState, Sendable {
   @CopyOnWrite package internal(set) var historyCache: HistoryLookupCache = HistoryLookupCache()
   /// The outcome that was asked for at the current step, if any.
   @CopyOnWrite var shownOutcome: ShownOutcome?
+  @CopyOnWrite var actionLog: ActionLog = ActionLog()
   package var workQueue: WorkQueue = WorkQueue()
   var tabs: Tabs = Tabs()
   var overlay: Overlay?

@@ -35,6 +35,12 @@ struct PendingWork: Sendable {
   /// overwrite it.
   let originalUserNote: String?
 
+  /// Whether the work moves through time; a fault, a repair or a request leaves a run running.
+  var pausesRun: Bool {
+    guard case .command(let command, _) = origin else { return true }
+    return command.role == .neither && !command.isWorkload
+  }
+
   init(_ origin: Origin, _ resumableOperation: ResumableOperation, in history: History) {
     self.origin = origin
     self.resumableOperation = resumableOperation
@@ -89,7 +95,7 @@ extension Model {
   /// steps. Otherwise the work runs until it ends or is interrupted.
   @discardableResult
   mutating func startPendingWork() -> Bool {
-    isRunning = false
+    if workQueue.currentWork?.pausesRun != false { isRunning = false }
     if workQueue.pastedLines == nil { workQueue.completedStepCount = 0 }
     repeat {
       if !continueWork(for: Self.initialStepBudget) { return false }
@@ -113,7 +119,7 @@ extension Model {
   ///
   /// Use this method for quick operations, such as a jump to a step.
   mutating func runToCompletion(_ work: PendingWork) -> Bool {
-    isRunning = false
+    if work.pausesRun { isRunning = false }
     workQueue.currentWork = work
     return continueWork(for: .max)
   }
@@ -156,6 +162,7 @@ extension Model {
     case .command(let command, let explanation):
       recordQuestion(command, after: work.startStep)
       showCommandNotice(command.text, explanation, work)
+      pauseIfCommandsStopRun(after: work.startStep)
       leaveTour(unlessItExpects: command)
     case .historyNavigation(let command): reportHistoryCommand(command, work)
     case .runToBreakpoint: reportBreakpoint()
@@ -240,6 +247,9 @@ extension Model {
     // A terminal delivers Ctrl-C as an interrupt signal.
     case .key(.escape), .key(.control("c")), .quit(.interrupt): stopWorking()
     case .resize, .backgroundColour, .wideSymbols, .quit, .key(.control("l")): return nil
+    case .key(let key) where startsOverAnywhere(key):
+      stopWorking()
+      return nil
     case .key, .mouse, .paste, .tick: break
     }
     return UpdateEffect.none

@@ -41,10 +41,13 @@ extension SharedState {
     // Ignore a request at step 0, because the program sends one automatically when a simulation
     // starts.
     if history.step == 0, case .request = command { return nil }
-    let isScripted: Bool =
-      lesson?.reachedStops.contains { $0.step > history.step && $0.isOnCurrentBranch(of: history) }
+    return isBeforeLessonStop ? nil : command
+  }
+
+  /// Whether the steps that come next are a lesson's own.
+  var isBeforeLessonStop: Bool {
+    lesson?.reachedStops.contains { $0.step > history.step && $0.isOnCurrentBranch(of: history) }
       == true
-    return isScripted ? nil : command
   }
 
   /// Whether the user is attempting a graded exercise.

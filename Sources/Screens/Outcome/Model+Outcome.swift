@@ -11,7 +11,7 @@ extension Model {
     var remark: String?
     if needsRequest {
       let client: ClientID? = clientInQuestion
-      sendNewRequest(from: client)
+      sendAutomaticRequest(from: client)
       remark =
         client.map { "\($0) had no request waiting, and has sent one" }
         ?? "no request was waiting, so a client has sent one"

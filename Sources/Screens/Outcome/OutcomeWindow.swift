@@ -9,7 +9,6 @@ internal import Simulation
 struct OutcomeWindow: ScrollingWindow {
   let showsEvidence: Bool
   var scrollOffset: Int = 0
-  let closesForOtherActions: Bool = true
   let sitsAtBottom: Bool = true
   @CopyOnWrite private var shown: ShownOutcome?
   private var isNarrow: Bool = false
@@ -29,6 +28,16 @@ struct OutcomeWindow: ScrollingWindow {
     (shown, isNarrow) = (model.shownOutcome, (1..<76).contains(model.display.size.columns))
     offersAnswer = model.offersAnswer
     return shown != nil
+  }
+
+  /// The keys for the stops of its answer, and for its evidence, act on the outcome.
+  func staysOpen(for action: Action) -> Bool {
+    switch action {
+    case .continueOrPause, .pageUpOrDown, .goBackInLesson, .explainProgress, .enterBigMode,
+      .leaveBigMode:
+      true
+    default: action.isGlobal
+    }
   }
 
   func title(in scene: Scene) -> String { showsEvidence ? "Why this outcome" : "Outcome" }
@@ -77,8 +86,9 @@ struct OutcomeWindow: ScrollingWindow {
     case .left:
       context.request(
         .closeWindow, .historyCommand(.goTo(step: shown.questionStep, branch: nil)))
+    case .home: return false
     case .pageUp where !showsEvidence, .pageDown where !showsEvidence: return false
-    default: return scroll(with: key, context)
+    default: return scroll(with: key, &context)
     }
     return true
   }

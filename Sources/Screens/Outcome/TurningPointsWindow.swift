@@ -10,7 +10,6 @@ struct TurningPointsWindow: ListWindow {
   private let remedy: [Command]
   private let questionStep: Int
   var selectedItemIndex: Int = 0
-  let closesForOtherActions: Bool = true
 
   init(_ shown: ShownOutcome) {
     (points, remedy, questionStep) = (shown.turningPoints, shown.remedy, shown.questionStep)
@@ -53,7 +52,9 @@ struct TurningPointsWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    guard key == .enter || key == .left else { return moveSelection(key, among: rows.count) }
+    guard key == .enter || key == .left else {
+      return moveSelection(key, among: rows.count, &context)
+    }
     let index: Int = key == .left ? points.count : selectedItemIndex - remedyRowCount - 1
     if index == -1 {
       context.request(.playAnswer(question: nil))

@@ -55,6 +55,7 @@ extension Model {
   /// Commands and queries that are specific to `--plain` mode are handled here. Other lines go to
   /// the general command prompt.
   mutating func respond(to line: String, _ printLine: (String) -> Void) -> UpdateEffect {
+    if reversesUndo(line) { return redoAndPrintPosition(printLine) }
     let words: [String] = line.split(separator: " ").map { $0.lowercased() }
     let arguments: [String] = line.split(separator: " ").dropFirst().map(String.init)
     // If the argument of `tab` is not a tab's name, try to read the line as an informal command.
@@ -80,6 +81,14 @@ extension Model {
           + (query.usagePattern.contains("R1") ? "; \(validNamesText)" : ""))
     }
     return .none
+  }
+
+  private mutating func redoAndPrintPosition(_ printLine: (String) -> Void) -> UpdateEffect {
+    let previousState: (moment: Moment, world: World) = stateSnapshot
+    defer { refreshDerivedState(previousState) }
+    let effect: UpdateEffect = redo()
+    if effect == .none { printLine(positionText) }
+    return effect
   }
 
   private var validNamesText: String {
@@ -122,7 +131,9 @@ extension Model {
   /// Prints the introductory lines that precede the first input.
   package func printGreeting(_ output: (String) -> Void) {
     if let title = lesson?.scenario.title { output(title.escapingControlCharacters) }
-    if let lesson {
+    if lesson?.isTaught == false {
+      output(NextStepHint.playFile.plainModeText)
+    } else if let lesson {
       output(
         "this lesson has \(pluralised(lesson.stopCount, "stop")); press Enter for the next stop")
     } else {

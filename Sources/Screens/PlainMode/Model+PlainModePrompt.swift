@@ -87,26 +87,13 @@ extension Model {
     let line: String = command.text
     switch command {
     case .query(let query):
-      let evidence: [String] =
-        (query == .pendingRequests && shownOutcome?.isCurrent(in: history) == true
-        ? shownOutcome?.evidence ?? [] : [])
-        .flatMap { [$0.heading] + $0.lines.map { "  " + $0 } }.map(\.escapingControlCharacters)
-      (evidence + (evidence.isEmpty || world.hasWaitingRequest(of: nil) ? answer(query) : []))
-        .forEach(printLine)
+      answerWithEvidence(query).forEach(printLine)
       return .none
     case .file, .search: return submitToPrompt(line, printLine)
     case .screen(let command): return executeAndPrint(command, printLine)
     case .classroom(.continueLesson, _) where lesson == nil:
       return executeAndPrint(ScreenCommand.withoutArguments(.play), printLine)
-    case .classroom:
-      let previousLessonStopIndex: Int? = lesson?.latestStopIndex(in: history)
-      let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.submitToPrompt(line, printLine) }
-      if effect == .none,
-        notice == nil || lesson?.latestStopIndex(in: history) != previousLessonStopIndex
-      {
-        printQuestion(printLine)
-      }
-      return effect
+    case .classroom: return executeAndPrint(classroomLine: line, printLine)
     case .statement(.historyCommand(.next(.round))), .statement(.historyCommand(.previous(.round))):
       let effect: UpdateEffect = submitToPrompt(line, printLine)
       if notice?.isError != true {
@@ -119,15 +106,41 @@ extension Model {
       guard notice?.isError != true, let shownTab = Tab(tabSelection) else { return effect }
       return perform(.tab, [shownTab.stableName], printLine)
     case .statement:
-      let oldStatus: String = LessonDrawing(scene: Scene(plainModeModel)).assignmentStatusText
+      let oldStatus: String = assignmentStatusText
       let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.submitToPrompt(line, printLine) }
       // Omit a status message that only repeats the command, because the printed events already
       // confirm it.
       if notice?.text == line { notice = nil }
-      let newStatus: String = LessonDrawing(scene: Scene(plainModeModel)).assignmentStatusText
+      let newStatus: String = assignmentStatusText
       if notice == nil, newStatus != oldStatus, !newStatus.isEmpty { printLine("# \(newStatus)") }
       return effect
     }
+  }
+
+  private var assignmentStatusText: String {
+    LessonDrawing(scene: Scene(plainModeModel)).assignmentStatusText
+  }
+
+  /// On an outcome, `why` first gives the evidence for its reason.
+  private mutating func answerWithEvidence(_ query: Query) -> [String] {
+    let evidence: [String] =
+      (query == .pendingRequests && shownOutcome?.isCurrent(in: history) == true
+      ? shownOutcome?.evidence ?? [] : [])
+      .flatMap { [$0.heading] + $0.lines.map { "  " + $0 } }.map(\.escapingControlCharacters)
+    return evidence + (evidence.isEmpty || world.hasWaitingRequest(of: nil) ? answer(query) : [])
+  }
+
+  private mutating func executeAndPrint(classroomLine line: String, _ printLine: (String) -> Void)
+    -> UpdateEffect
+  {
+    let previousLessonStopIndex: Int? = lesson?.latestStopIndex(in: history)
+    let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.submitToPrompt(line, printLine) }
+    if effect == .none,
+      notice == nil || lesson?.latestStopIndex(in: history) != previousLessonStopIndex
+    {
+      printQuestion(printLine)
+    }
+    return effect
   }
 
   private mutating func executeAndPrint(_ command: ScreenCommand, _ printLine: (String) -> Void)
@@ -162,7 +175,7 @@ extension Model {
       printLine("`\(command.text)` works only in the full-screen display; try `help`")
       return .none
     case .theme, .setSpeed, .setOption, .withoutArguments(.pause), .withoutArguments(.picture),
-      .withoutArguments(.quit),
+      .withoutArguments(.quit), .withoutArguments(.newSession),
       .withoutArguments(.saveAndQuit):
       return submitToPrompt(command.text, printLine)
     }

@@ -61,7 +61,7 @@ enum PlainModeCommand: String, CaseIterable {
         + "state transfer or violation"
     case .whatIf:
       "apply the first line of `fault-menu` that fits all these words; then type `outcome`"
-    case .takeBack: "take back the latest question or fault"
+    case .takeBack: "take back the latest question or fault (`redo` brings it back)"
     case .start: "go to step 0"
     case .end: "go to the last step simulated so far"
     case .whereAmI: "show the current step, branch, view, primary, faults, safety and next event"
@@ -136,7 +136,10 @@ extension Model {
       guard arguments.isEmpty else { return ask(arguments.joined(separator: " "), printLine) }
       printLine(
         "`what-if` needs a few words, as in `what-if lose new`; `fault-menu` lists the choices")
-    case .takeBack: return performAndRefresh(.replayWithoutCommand)
+    case .takeBack:
+      let previousState: (moment: Moment, world: World) = stateSnapshot
+      defer { refreshDerivedState(previousState) }
+      return takeBack()
     case .tab: printTab(arguments, printLine)
     case .picture: return .screenshot
     case .open:
@@ -179,7 +182,8 @@ extension Model {
 
   /// Prints the explanation and any question for the point that the lesson has reached.
   private func printNarration(_ printLine: (String) -> Void) {
-    guard let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history) else { return }
+    guard let lesson, lesson.isTaught, let lessonStopIndex = lesson.latestStopIndex(in: history)
+    else { return }
     let drawing: LessonDrawing = LessonDrawing(scene: Scene(plainModeModel))
     let text: String =
       drawing.textAfterAnswer == nil
@@ -277,7 +281,9 @@ extension Model {
 
   /// The commands that control the display, which plain mode describes in its own words or lacks.
   private static let displayKeywords: [String] =
-    ScreenCommand.table.keywords.filter { !["questions", "play-answer"].contains($0) } + [
+    ScreenCommand.table.keywords.filter {
+      !["questions", "play-answer", "new-session"].contains($0)
+    } + [
       "focus", "big", "values",
     ]
 

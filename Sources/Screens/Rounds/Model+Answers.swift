@@ -17,11 +17,16 @@ extension Model {
 
   /// Whether the key for the next (1) or previous (-1) stop moves through an answer.
   ///
-  /// After the answer's last stop, a lesson or the tour gets that key back.
+  /// After the answer's last stop, a lesson gets that key back.
   func movesThroughAnswer(_ direction: Int) -> Bool {
     guard let answer = teachingAids.answer else { return direction > 0 && offersAnswer }
-    return direction < 0 || answer.neighbour(1, of: history.step) != nil
-      || teachingAids.tour == nil && !lessonKeepsItsKeys
+    return direction < 0 || answer.neighbour(1, of: history.step) != nil || !lessonKeepsItsKeys
+  }
+
+  /// Stops playing an answer, and closes its outcome.
+  mutating func leaveAnswer() {
+    teachingAids.answer = nil
+    if window is OutcomeWindow { overlay = nil }
   }
 
   mutating func moveThroughAnswer(_ direction: Int) {

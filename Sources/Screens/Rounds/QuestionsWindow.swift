@@ -25,7 +25,7 @@ struct QuestionsWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    guard key == .enter else { return moveSelection(key, among: titles.count) }
+    guard key == .enter else { return moveSelection(key, among: titles.count, &context) }
     context.request(.playAnswer(question: selectedItemIndex + 1))
     return true
   }

@@ -17,6 +17,10 @@ extension Model {
   mutating func beginSearch(
     _ command: SearchCommand, playsAnswer: Bool = false, ignoresLaterCommands: Bool = false
   ) {
+    if command == .outcome, lesson?.isTaught == false, lesson?.isOver == false, history.end == 0 {
+      lesson?.awaitsOutcome = true
+      return goToNextStop()
+    }
     do throws(CommandError) {
       if case .search = command, isExerciseUnsolved {
         throw CommandError(
@@ -119,6 +123,7 @@ extension Model {
       return show(outcome, askedAt: questionStep)
     }
     if newHistory != nil { playback.hasOwnWork = true }
+    if newHistory != nil, actionLog.activity != .undo { noteUserAction(named: command.text) }
     if let newHistory, let forkStep = report.forkStep {
       return show(retraction: report.summary, after: forkStep, on: newHistory)
     }
@@ -158,9 +163,9 @@ extension Model {
     if !isAtEnd {
       history.seek(max(isBeforeFork ? 0 : history.latestStep(notAfter: now), fork + 1))
     }
-    notice = Notice(
-      "\(summary); now on branch \(history.branches[history.branch].name) (\(otherBranchesHint))"
-    )
+    let place: String =
+      "; now on branch \(history.branches[history.branch].name) (\(otherBranchesHint))"
+    notice = Notice(summary + (actionLog.activity == .undo ? "" : place))
   }
 
   /// Runs the pending search until it finishes or the user interrupts it, then prints the result.
@@ -175,6 +180,7 @@ extension Model {
       showProgress(runner.progressText)
       if workQueue.isInterruptRequested() { stopSearch() } else { continueSearch(at: clock()) }
     }
+    refreshActionLog()
     printNotice(output)
     let result: SearchResultWindow? = window as? SearchResultWindow
     let lines: [String]? =

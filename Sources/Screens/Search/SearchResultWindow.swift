@@ -69,7 +69,7 @@ struct SearchResultWindow: ScrollingWindow {
           BranchComparisonWindow(
             otherBranch: cause.controlBranch, stepsAfterFork: cause.step - forkStep)))
     case .nearestMiss(let attack) where key == .enter: context.request(.recordNearestMiss(attack))
-    default: return scroll(with: key, context)
+    default: return scroll(with: key, &context)
     }
     return true
   }

@@ -40,6 +40,10 @@ extension Model {
     case .replica where action == .toggleMembership:
       return
         "this cluster cannot be reconfigured; `world spare=2` starts one with two spare replicas"
+    case .replica(let id) where world.isCrashed(id) && !action.actsOnMessage:
+      let other: ReplicaID? = world.machines.first { !world.isCrashed($0) && $0.index < 10 }
+      return "\(id) has crashed; press c to restart it"
+        + (other.map { ", or \($0.index) to select \($0)" } ?? "")
     case .messageCopy(let copy) where action.actsOnMessage: return notInFlightReason(copy)
     case .message where action.actsOnMessage:
       return "no copy of \(selection.name) is in flight; ← steps back"

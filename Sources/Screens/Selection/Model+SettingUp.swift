@@ -15,7 +15,7 @@ extension SharedState {
 
 /// Sets up a situation on the log grid, and changes the view in it.
 extension Model {
-  private var limitedAssignment: Assignment? {
+  var limitedAssignment: Assignment? {
     guard let attempt = lesson?.assignmentProgress?.attempt, !attempt.isSolved else { return nil }
     return attempt.assignment.hasLimits ? attempt.assignment : nil
   }
@@ -112,7 +112,9 @@ extension Model {
         tabs[ViewChangeTab.self].showLatestViewChange()
       default: begin(typed: PendingWork(command, in: history))
       }
-    } catch { showError(error.description) }
+    } catch {
+      if !offerMoreClients(for: command) { showError(error.description) }
+    }
   }
 
   /// Gives commands as a question of their own, so that taking it back leaves earlier ones in place.
@@ -129,7 +131,8 @@ extension Model {
     history.store(question)
     playback.undoLog.record(from: question.start, in: history)
     leaveTour(unlessItExpects: commands[0])
-    (overlay, isRunning, playback.hasOwnWork) = (nil, false, true)
+    (overlay, isRunning) = (nil, false)
+    noteUserAction()
     let more: String = commands.count > 1 ? "; and \(commands.count - 1) more" : ""
     showCommandNotice(
       name?.text ?? commands[0].text + more, display.isPlainMode ? sentences[0] : nil, work)

@@ -17,6 +17,11 @@ struct OfferedAction: Hashable, Sendable {
   /// afterwards.
   var explanation: String?
 
+  /// Whether the action begins a fault that a crashed replica cannot show.
+  fileprivate var needsRunningReplica: Bool {
+    [.delay, .equivocate, .silence, .fireTimer].contains(action) && commands.first?.isFault == true
+  }
+
   static let inspectMessageAction: OfferedAction = OfferedAction(
     action: .showTab(.message), title: "Inspect or alter")
   static let endViewAction: OfferedAction = OfferedAction(
@@ -51,7 +56,7 @@ extension Model {
       OfferedAction(action: .explainProgress, title: "Explain what it waits for"),
       world.isCrashed(id)
         ? OfferedAction(
-          action: .crash, title: restart.title, hint: "crash", commands: restart.commands,
+          action: .crash, title: restart.title, hint: "restart", commands: restart.commands,
           explanation: restart.explanation)
         : OfferedAction(
           action: .crash, title: "Crash", hint: "crash", commands: [.crash(id)],
@@ -71,6 +76,7 @@ extension Model {
           commands: [.request(administrator, .members(change))],
           explanation: world.describeEffect(of: change)))
     }
+    if world.isCrashed(id) { actions.removeAll(where: \.needsRunningReplica) }
     return actions + [
       OfferedAction(action: .faultMenu, title: "Ask what if"),
       OfferedAction(action: .showReplicaState, title: "Show its state"),
@@ -84,7 +90,7 @@ extension Model {
         if case .misconduct(let fault) = $0.behaviour { .misbehave(id, fault) } else { nil }
       }
       return OfferedAction(
-        action: .equivocate, title: "Stop equivocating", hint: "equivocate",
+        action: .equivocate, title: "Stop equivocating", hint: "honest",
         commands: [.honest(id)] + otherFaults)
     }
     let plan: EquivocationPlan = EquivocationPlan(
@@ -97,7 +103,7 @@ extension Model {
   private func silenceAction(for id: ReplicaID) -> OfferedAction {
     world.firstActiveFault(of: id)?.behaviour == .silence
       ? OfferedAction(
-        action: .silence, title: "Send again", hint: "silence", commands: [.honest(id)])
+        action: .silence, title: "Send again", hint: "unmute", commands: [.honest(id)])
       : OfferedAction(
         action: .silence, title: "Send nothing", hint: "silence", commands: [.silence(id)],
         explanation: "\(id) receives but sends nothing (press u to stop)")
@@ -117,7 +123,7 @@ extension Model {
     return OfferedAction(
       action: .delay,
       title: isDelayed ? "Stop delaying its messages" : "Delay its messages by 500 ms",
-      hint: "delay",
+      hint: isDelayed ? "heal" : "delay",
       commands: [isDelayed ? commandToEndDelay(on: links) : .delay(links, by: .milliseconds(500))])
   }
 
@@ -129,7 +135,7 @@ extension Model {
     {
       world.fault(of: id) == fault
         ? OfferedAction(
-          action: action, title: "Stop misbehaving", hint: hint, commands: [.honestClient(id)])
+          action: action, title: "Stop misbehaving", hint: "honest", commands: [.honestClient(id)])
         : OfferedAction(
           action: action, title: title, hint: hint, commands: [.misbehaveClient(id, fault)])
     }
@@ -161,7 +167,7 @@ extension Model {
       -> OfferedAction
     {
       OfferedAction(
-        action: action, title: isOn ? "Heal" : title, hint: hint,
+        action: action, title: isOn ? "Heal" : title, hint: isOn ? "heal" : hint,
         commands: [isOn ? .heal(links) : fault])
     }
     return [

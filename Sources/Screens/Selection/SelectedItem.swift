@@ -54,6 +54,14 @@ enum SelectedItem: Hashable, Sendable {
     }
   }
 
+  /// Whether the item is a replica or a client.
+  var isNode: Bool {
+    switch self {
+    case .replica, .client: true
+    case .link, .messageCopy, .message, .other: false
+    }
+  }
+
   /// Whether the item is a link or a message.
   var isTraffic: Bool { if case .link = self { true } else { !copies.isEmpty } }
 }

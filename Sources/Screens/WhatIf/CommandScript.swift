@@ -59,7 +59,7 @@ struct CommandScript {
 
   /// Adds the commands that the question is about, with any that bring a situation about.
   mutating func ask(_ fault: [Command], in situation: Situation? = nil) {
-    ownCommands = fault.allSatisfy(\.isWorkload) ? fault : fault.filter { !$0.isWorkload }
+    ownCommands += fault.allSatisfy(\.isWorkload) ? fault : fault.filter { !$0.isWorkload }
     if let situation { situation.setUp(fault, in: &self) } else { add(fault) }
   }
 
@@ -105,6 +105,12 @@ struct CommandScript {
       return []
     }
     return add([.run(duration)])
+  }
+
+  /// Adds a `run` command that lasts until this time, unless that has passed.
+  mutating func run(to time: Instant) {
+    guard time > world.now else { return }
+    add([.run(Duration(microseconds: time.microseconds - world.now.microseconds))])
   }
 
   mutating func finishRequests() {

@@ -36,11 +36,11 @@ final class MenuCatalogue {
 
   var items: [MenuItem] {
     [
-      commonItems.map(\.featured), messageItems,
+      (commonItems + repairItems).map(\.featured), messageItems,
       countsCommands ? [] : grouped(combinedItems, .combined), grouped(otherItems, .faults),
       grouped(byzantineItems, .byzantine), grouped(clientItems, .clients),
       grouped(reconfigurationItems, .reconfiguration), grouped(settingItems, .settings),
-      grouped(ruleItems, .rules),
+      grouped(ruleItems, .rules), [slowLinkItem] + actionItems,
     ].flatMap(\.self)
   }
 
@@ -87,7 +87,7 @@ final class MenuCatalogue {
       isRepair: isRepair)
   }
 
-  private var hasLinkFault: Bool {
+  var hasLinkFault: Bool {
     !world.networkFaults.isEmpty || world.inFlight.contains(where: \.isHeld)
   }
 
@@ -146,6 +146,17 @@ final class MenuCatalogue {
     ]
   }
 
+  private var slowLinkItem: MenuItem {
+    let peer: ReplicaID = subject.peer ?? (id == primary ? world.lastBackup : primary)
+    let link: LinkPattern = LinkPattern(from: .replica(id), to: .replica(peer), bothWays: true)
+    let delay: Duration = typedTime ?? .milliseconds(500)
+    var entry: MenuItem = item(
+      "delay", "the link between \(id) and \(peer) is \(delay.textInLargestUnit) slower",
+      [.delay(link, by: delay)], words: "slow", "Only this link is slow, in both directions.")
+    entry.prominence = .firstPage
+    return entry
+  }
+
   /// The variants of the general entry that a search can name.
   private var messageItems: [MenuItem] {
     let kinds: [Message.Kind] = Message.Kind.all(under: world.settings).filter {
@@ -181,13 +192,7 @@ final class MenuCatalogue {
     ]
   }
 
-  var nextPrimary: ReplicaID {
-    let view: ClusterView = world.clusterView
-    if world.settings.protocol.hasBallots {
-      return world.correctReplicas.first { $0 != primary } ?? primary
-    }
-    return world.settings.primary(of: view.isChanging ? view.view : view.view.next)
-  }
+  var nextPrimary: ReplicaID { world.nextPrimary }
 
   private var otherItems: [MenuItem] {
     let corruption: MenuItem = item(

@@ -15,6 +15,8 @@ extension MenuItem {
     var opening: String?
     /// What the menu offers to do besides; nil if nothing is needed.
     var setUp: String?
+    /// When the later faults of a schedule happen.
+    var timing: String?
     var problem: String?
 
     var commands: [Command] { question.commands }
@@ -27,17 +29,19 @@ extension MenuItem {
     if let refusal { return Plan(problem: refusal) }
     let current: Configuration = state.world.configuration
     switch effect {
-    case .toggle: return Plan()
+    case .toggle, .action: return Plan()
     case .open(let path): return Plan(effect: .open(path), opening: FileCommand.open(path).text)
     case .setting(let setting, let value):
       return plan(["\(setting.keyword)=\(value)"], on: current, about: [setting], then: [])
     case .cluster(let cluster, let commands):
       return plan([], on: cluster, about: cluster.changedSettings(since: current), then: commands)
-    case .commands, .messages:
+    case .commands, .messages, .schedule:
       // A set-up or a trial would solve part of an exercise.
       var plan: Plan = state.isInGradedExercise ? plan(with: nil, state) : planWithSetUp(state)
+      // With logs that were set up by hand, the user's next steps decide what a fault does.
+      let isPredictable: Bool = !state.isInGradedExercise && !state.history.hasLogsSetUpByHand
       let isIdle: Bool =
-        !state.isInGradedExercise && plan.problem == nil && lateStartReason == nil
+        isPredictable && plan.problem == nil && lateStartReason == nil
         && Self.changesNothing(plan.question, in: state.world)
       plan.question.remark =
         isIdle ? Self.noEffectRemark : lateStartReason.map { "starts later: \($0)" }
@@ -52,8 +56,7 @@ extension MenuItem {
       timed.setUp = situation?.title(in: world) ?? "none; it happens now"
       return timed
     }
-    var situation: Situation? = situation
-    if case .messages(let fault) = effect { situation = fault.situation(in: world) }
+    let situation: Situation? = neededSituation(in: world)
     var bare: Plan = plan(with: nil, state)
     var full: Plan = bare
     if situation != nil, prominence == .featureOff, case .rule(let rule, _)? = commands.first,
@@ -77,13 +80,10 @@ extension MenuItem {
   private func plan(with situation: Situation?, _ state: some SharedState) -> Plan {
     var script: CommandScript = CommandScript(state.world)
     var problem: String?
-    if case .messages(let fault) = effect {
-      if !fault.add(to: &script, with: situation, countsCommands: state.isInGradedExercise) {
-        problem = "no such message is about to be sent"
-      }
-    } else {
-      script.ask(commands, in: situation)
-    }
+    var timings: [String] = []
+    do throws(CommandError) {
+      timings = try add(to: &script, with: situation, countsCommands: state.isInGradedExercise)
+    } catch { problem = error.description }
     if state.hasUnsolvedExercise,
       let assignment = state.lesson?.assignmentProgress?.attempt.assignment
     {
@@ -92,7 +92,28 @@ extension MenuItem {
     if script.commands.isEmpty { problem = "this needs its set-up" }
     return Plan(
       question: script.question(words(in: state.world)),
+      timing: timings.isEmpty ? nil : timings.joined(separator: " "),
       problem: script.error?.description ?? problem)
+  }
+
+  func neededSituation(in world: World) -> Situation? {
+    if case .messages(let fault) = effect { fault.situation(in: world) } else { situation }
+  }
+
+  /// Adds the item's commands to a script, and returns the sentences on the timing of a schedule.
+  @discardableResult
+  func add(to script: inout CommandScript, with situation: Situation?, countsCommands: Bool)
+    throws(CommandError) -> [String]
+  {
+    switch effect {
+    case .schedule(let schedule): return try schedule.add(to: &script, withSetUps: !countsCommands)
+    case .messages(let fault):
+      guard fault.add(to: &script, with: situation, countsCommands: countsCommands) else {
+        throw CommandError("no such message is about to be sent")
+      }
+    default: script.ask(commands, in: situation)
+    }
+    return []
   }
 
   /// Plans a new cluster, without the set-up if that does not fit the settings.
@@ -154,5 +175,19 @@ extension MenuItem {
     let world: World = newWorld(cluster)
     return EffectTrial(question.commands, in: world).matches(
       EffectTrial(question.commands, in: newWorld(defaults)), within: world.trialStepLimit)
+  }
+}
+
+extension History {
+  /// Whether the user has delivered messages by hand, and no event has run since.
+  var hasLogsSetUpByHand: Bool {
+    for step in (0..<step).reversed() {
+      switch recordedAction(after: step) {
+      case .command(let command) where command.deliversByHand: return true
+      case .command, .wait, .skipped: continue
+      case .steps, nil: return false
+      }
+    }
+    return false
   }
 }

@@ -11,6 +11,10 @@ struct MenuItem: Hashable, Sendable {
     case setting(Setting, String)
     /// A new cluster as it was typed, and the commands to give in it.
     case cluster(Configuration, then: [Command])
+    /// Several entries, or one with a timing of its own.
+    case schedule(FaultSchedule)
+    /// The action of a key.
+    case action(Action)
     case open(path: String)
     case toggle(Group)
   }
@@ -31,13 +35,15 @@ struct MenuItem: Hashable, Sendable {
   enum Prominence: Sendable {
     /// The item is also shown before anything is typed.
     case featured
+    /// The same, and it is on the first page, although it comes last among equal matches.
+    case firstPage
     case ordinary, specialised
     /// The item is about a feature that this cluster does not use.
     case featureOff
   }
 
   var group: Group?
-  let title: String
+  var title: String
   /// The command's name or the kind of item, shown at the right.
   let tag: String
   /// More words under which a search finds the item.
@@ -54,9 +60,12 @@ struct MenuItem: Hashable, Sendable {
   var isActive: Bool = false
   /// Whether the item ends a fault that is in force.
   var isRepair: Bool = false
+  var endsEveryFault: Bool = false
   var lateStartReason: String?
   /// Why the item does not fit a number or a node that was typed.
   var refusal: String?
+  /// The typed numbers and nodes that the item has no use for.
+  var unusedOperands: [String] = []
 
   var isSpecialised: Bool { prominence == .specialised || prominence == .featureOff }
 
@@ -72,6 +81,7 @@ struct MenuItem: Hashable, Sendable {
   var name: String {
     if case .setting(let setting, _) = effect { return setting.keyword }
     if case .rule(let rule, _)? = commands.first { return rule.name }
+    if case .action = effect { return tag }
     return group == .combined || commands.isEmpty ? "" : tag
   }
 
@@ -80,9 +90,22 @@ struct MenuItem: Hashable, Sendable {
     if case .messages(let fault) = effect { fault.words(in: world) } else { title }
   }
 
+  /// Whether the item is a fault or a repair in the current cluster.
+  var actsOnCluster: Bool {
+    switch effect {
+    case .commands, .messages, .schedule: true
+    case .setting, .cluster, .action, .open, .toggle: false
+    }
+  }
+
   mutating func changeSetUp(by distance: Int) {
     guard hasTiming else { return acceptsSetUp.toggle() }
     let all: [Situation?] = Situation.timings
     situation = all[((all.firstIndex(of: situation) ?? 0) + distance + all.count) % all.count]
   }
+}
+
+extension MenuItem {
+  /// Returns whether a typed text is the whole title.
+  func isTitled(_ text: String) -> Bool { title.lowercased() == text.lowercased() }
 }

@@ -1,16 +1,10 @@
 internal import Language
+internal import PBFT
 internal import PromptLanguage
 internal import Simulation
 
 /// The lines of the What if menu for a typed text.
 struct MenuListing: Sendable {
-  /// The items for one subject, with an index that is built at the first search.
-  private struct Catalogue: Sendable {
-    let subject: MenuCatalogue.Subject
-    let items: [MenuItem]
-    let search: Lazy<MenuSearch>
-  }
-
   var items: [MenuItem] = []
   var openGroups: Set<MenuItem.Group> = []
   private(set) var isSearch: Bool = false
@@ -20,7 +14,9 @@ struct MenuListing: Sendable {
   private(set) var isInvalid: Bool = false
   /// What the prompt finds wrong with the text.
   private(set) var problem: String?
-  private var catalogue: Catalogue?
+  /// The typed words that the first item does not account for.
+  private(set) var unreadWords: [String] = []
+  private var reader: MenuReader = MenuReader()
 
   /// The number of lines that the smallest screen shows at once.
   private static let pageSize: Int = 7
@@ -28,38 +24,60 @@ struct MenuListing: Sendable {
   mutating func update(
     for query: MenuQuery, about selection: SelectedItem, in state: some SharedState
   ) {
-    let source: MenuCatalogue = MenuCatalogue(query.subject, in: state)
-    if catalogue?.subject != query.subject {
-      let all: [MenuItem] = source.items
-      catalogue = Catalogue(subject: query.subject, items: all, search: Lazy { MenuSearch(all) })
-    }
-    guard let catalogue else { return }
-    (isSearch, isExact) = (!query.onlySelects, false)
-    (isInvalid, problem) = (
-      query.invalidOperand != nil, query.invalidOperand ?? query.promptProblem
-    )
-    func fit(_ item: MenuItem) -> MenuItem { query.fitting(item, to: selection, in: source.world) }
+    isSearch = !query.onlySelects
+    isExact = false
+    isInvalid = query.invalidOperand != nil
+    problem = query.invalidOperand ?? query.promptProblem
+    unreadWords = []
+    let world: World = state.world
+    func fit(_ item: MenuItem) -> MenuItem { query.fitting(item, to: selection, in: world) }
     let lessons: [DemoFile] = state.scenarioLibrary.demos.filter { $0.kind == .lesson }
-    guard isSearch else {
-      return items = overview(catalogue.items, lessons, isAboutClient: query.subject.client != nil)
-        .map(fit)
+    if isSearch {
+      let found: [RankedItem] = reader.search(query, about: selection, in: state)
+      list(found, after: reader.read(query, found: found.first, in: state))
+      // A shorter text matches too many lessons to be worth reading them all.
+      let lessonIndices: [Int] =
+        query.text.count < 4 ? [] : state.scenarioLibrary.lessonSearch.value.matches(query.text)
+      let lessonItems: [MenuItem] = lessonIndices.prefix(2).map { fit(Self.item(lessons[$0])) }
+      // A lesson's whole title is better evidence than a reading of its words as a description.
+      let hasEntry: Bool = query.reading != nil || found.first?.isExact == true
+      if !hasEntry, lessonItems.first?.isTitled(query.text) == true { isExact = false }
+      insert(lessons: lessonItems, query)
+    } else {
+      let all: [MenuItem] = reader.items(about: query.subject, in: state)
+      items = overview(all, lessons, isAboutClient: query.subject.client != nil).map(fit)
     }
-    rank(catalogue.search.value.matches(query).map { (fit(catalogue.items[$0.index]), $0) }, query)
-    // A shorter text matches too many lessons to be worth reading them all.
-    if query.text.count >= 4 {
-      let found: [Int] = state.scenarioLibrary.lessonSearch.value.matches(query.text)
-      insert(lessons: found.prefix(2).map { fit(Self.item(lessons[$0])) }, query)
+    if state.history.hasLogsSetUpByHand { declineSetUps() }
+  }
+
+  /// Discards what was worked out for one state of the simulation.
+  mutating func forgetState() { reader = MenuReader() }
+
+  /// Says which words no entry accounts for; nil if one accounts for all, or if there is none.
+  var unreadWordsRemark: String? {
+    guard isSearch, !isExact, !items.isEmpty else { return nil }
+    let words: String = unreadWords.uniqued().map { "\"\($0)\"" }.joined(separator: ", ")
+    if isInvalid || words.isEmpty { return problem ?? "no entry accounts for all of this" }
+    return "not understood: \(words.escapingControlCharacters)"
+  }
+
+  /// A set-up would replace the logs, so the user must ask for it, unless the entry is nothing without it.
+  private mutating func declineSetUps() {
+    for index in items.indices {
+      let item: MenuItem = items[index]
+      let needsSetUp: Bool = item.group == .combined || item.commands.first?.role == .repair
+      if item.actsOnCluster, !item.hasTiming, !needsSetUp { items[index].acceptsSetUp = false }
     }
-    guard let reading = query.reading else { return }
-    let typed: MenuItem = source.item(for: reading, typedAs: query.text, among: catalogue.items)
-    (items, isExact) = ([typed] + items.filter { $0 != typed && $0.refusal == nil }, true)
   }
 
   /// Returns the entries for a first course, and the groups; a client's own entries come first.
   private func overview(_ all: [MenuItem], _ lessons: [DemoFile], isAboutClient: Bool) -> [MenuItem]
   {
     var lines: [MenuItem] = isAboutClient ? all.filter { $0.group == .clients } : []
-    lines += all.filter { $0.prominence == .featured }
+    let firstPage: [MenuItem] = all.filter { $0.prominence == .firstPage }
+    var featured: [MenuItem] = all.filter { $0.prominence == .featured }
+    featured.insert(contentsOf: firstPage, at: Self.pageSize - firstPage.count)
+    lines += featured
     for group in MenuItem.Group.allCases where group != .clients || !isAboutClient {
       let members: [MenuItem] = all.filter { $0.group == group }
       let count: Int = group == .lessons ? lessons.count : members.count
@@ -77,22 +95,14 @@ struct MenuListing: Sendable {
     return lines
   }
 
-  /// Keeps the items that match best, and a page of weaker matches if they are few.
-  private mutating func rank(
-    _ found: [(item: MenuItem, match: MenuSearch.Match)], _ query: MenuQuery
-  ) {
-    let ranked: [(item: MenuItem, key: [Int])] = found.map { item, match in
-      var missing: [String] = match.missingWords
-      if case .messages(let fault) = item.effect {
-        missing.removeAll { $0 == query.roleWord || $0 == "random" && fault.extent == .atRandom }
-      }
-      let points: Int = match.points + (query.hasNumberInTitle(item) ? 4 : 0)
-      let order: [Bool] = [item.refusal == nil, match.isNamed, item.prominence != .featureOff]
-      return (item, [missing.count] + order.map { $0 ? 0 : 1 } + [-points, match.index])
-    }.sorted { $0.key.lexicographicallyPrecedes($1.key) }
-    let best: ArraySlice<Int>? = ranked.first?.key.prefix(2)
-    isExact = best == [0, 0]
-    items = ranked.prefix(max(ranked.count { $0.key.prefix(2) == best }, Self.pageSize)).map(\.item)
+  /// Lists the reading of the whole text, the best matches, and a page of weaker ones if they are few.
+  private mutating func list(_ found: [RankedItem], after reading: MenuItem?) {
+    let bestCount: Int = found.count { $0.rank.isAsComplete(as: found[0].rank) }
+    items = found.prefix(max(bestCount, Self.pageSize)).map(\.item)
+    isExact = reading != nil
+    guard let reading else { return unreadWords = found.first?.unreadWords ?? [] }
+    guard reading != items.first else { return }
+    items = [reading] + items.filter { $0 != reading && $0.refusal == nil }
   }
 
   /// Lessons follow the best matches, unless only a lesson's title has all the words.

@@ -19,6 +19,7 @@ extension MenuQuery {
     for (before, word) in zip(words, words.dropFirst()) where word == roleWord {
       if FreeText.Operand.exclusions.contains(before) { unused.append("\(before) \(word)") }
     }
+    item.unusedOperands = unused
     item.refusal = invalidOperand ?? unused.first.map { "this entry has no use for \"\($0)\"" }
     return item
   }

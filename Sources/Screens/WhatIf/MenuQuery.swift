@@ -23,16 +23,21 @@ struct MenuQuery {
   let isRandom: Bool
 
   private static let extents: [String: MessageFault.Extent] = ["once": .once, "always": .always]
+  private static let counts: Set<String> = ["one", "two", "three", "another", "both"]
   /// The prompt's wording of each role.
   private static let roles: KeyValuePairs<String, String> = [
     "primary": "primary", "leader": "primary", "backup": "a backup", "follower": "a backup",
   ]
 
-  init(_ typed: String, about selected: MenuCatalogue.Subject, in world: World) {
+  init(
+    _ typed: String, about selected: MenuCatalogue.Subject, in world: World,
+    avoiding replicasInUse: [ReplicaID] = []
+  ) {
     let text: String =
       typed.isEmpty
       ? "" : TextNormalizer.normalized(typed).trimmed.replacing(#/(?i)^what if |\?$/#, with: "")
-    let context: PromptContext = PromptContext(world)
+    var context: PromptContext = PromptContext(world)
+    context.replicasInUse = replicasInUse
     let parts: FreeText = FreeText(Self.completingRoles(in: text), in: context)
     // Without its hyphen, "pre-p" cannot be told from the start of "prepare".
     let all: [String] = SearchTerms.words(in: parts.otherWords).filter { $0 != "the" }.map {
@@ -52,7 +57,25 @@ struct MenuQuery {
     invalidOperand = text.contains("=") ? promptProblem : nil
     if let error = parts.error { invalidOperand = promptProblem ?? error.message }
     skipReadingOfAbsentMessage(in: world)
-    chooseSubject(in: world)
+    chooseSubject(in: world, avoiding: replicasInUse)
+  }
+
+  /// The replicas that the text names by their number.
+  var namedReplicas: [ReplicaID] {
+    nodes.compactMap { if case .replica(let id) = $0 { id } else { nil } }
+  }
+
+  /// Whether the text has more than nodes, numbers and common words.
+  var hasWordForFault: Bool {
+    words.contains {
+      !SearchTerms.ignoredWords.contains($0) && !Self.counts.contains($0) && Self.role($0) == nil
+    }
+  }
+
+  /// Returns whether an entry is about a replica that the text neither names nor describes.
+  func leavesOpenTheSubject(of item: MenuItem) -> Bool {
+    let namesSubject: Bool = subject.isNamed || Self.roles.contains { words.contains($0.key) }
+    return !namesSubject && item.title.contains(#/\bR\d/#)
   }
 
   /// Whether the text at most names the node that the entries are about.
@@ -73,7 +96,7 @@ struct MenuQuery {
     }
   }
 
-  private mutating func chooseSubject(in world: World) {
+  private mutating func chooseSubject(in world: World, avoiding replicasInUse: [ReplicaID]) {
     var linkEnds: [Principal] = []
     for operand in operands where operand.roleWords.isEmpty {
       switch operand.value {
@@ -101,7 +124,10 @@ struct MenuQuery {
     if role == "primary" {
       subject.replica = primary
     } else if subject.replica == primary || world.isCrashed(subject.replica) {
-      subject.replica = world.lastBackup
+      let unused: [ReplicaID] = world.correctReplicas.filter {
+        $0 != primary && !replicasInUse.contains($0)
+      }
+      subject.replica = replicasInUse.isEmpty ? world.lastBackup : unused.last ?? world.lastBackup
     }
   }
 

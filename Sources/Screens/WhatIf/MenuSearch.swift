@@ -15,6 +15,7 @@ struct MenuSearch: Sendable {
   /// For each word, the items that have it and the points that it earns there.
   private var postings: [String: [(item: Int, points: Int)]] = [:]
 
+  private static let pointsInExplanation: Int = 2
   private let items: [MenuItem]
   private let names: [String]
 
@@ -43,7 +44,7 @@ struct MenuSearch: Sendable {
     for (index, item) in items.enumerated() {
       for (text, points) in [
         (item.title, 8), (item.tag, 8), (item.keywords, 6),
-        (item.isSpecialised ? "" : item.explanation, 2),
+        (item.isSpecialised ? "" : item.explanation, Self.pointsInExplanation),
       ] {
         for word in SearchTerms.words(in: text) {
           postings[word, default: []].append((index, points - (item.isSpecialised ? 3 : 0)))
@@ -78,6 +79,8 @@ struct MenuSearch: Sendable {
         let isWhole: Bool = ([stem] + synonyms).contains(SearchTerms.stem(key))
         guard isWhole || key.hasPrefix(word) else { continue }
         for (item, points) in entries {
+          // An explanation has too many words for the start of one, or a synonym, to mean anything.
+          if points == Self.pointsInExplanation, SearchTerms.stem(key) != stem { continue }
           hits[item, default: []].append(points + (isWhole ? 3 : 0) - (key.hasPrefix(stem) ? 0 : 4))
         }
       }

@@ -115,8 +115,17 @@ struct MessageFault: Hashable, Sendable {
   }
 
   func situation(in world: World) -> Situation {
-    kind.flatMap { Situation.needed(toSend: $0, isLasting: extent == .always, in: world) }
+    // The outcome sends a request for a lasting fault, but this one is over by then.
+    if extent == .once || extent == .temporary, let client { return .requests(client, count: 1) }
+    return kind.flatMap { Situation.needed(toSend: $0, isLasting: extent == .always, in: world) }
       ?? .request
+  }
+
+  /// The client that sends or receives the messages, if the fault names one.
+  private var client: ClientID? {
+    if case .client(let id)? = sender { return id }
+    if case .only(.client(let id)) = recipients { return id }
+    return nil
   }
 
   /// Returns the line without the fields that are left open.

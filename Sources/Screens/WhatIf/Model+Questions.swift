@@ -8,9 +8,19 @@ internal import Simulation
 extension Model {
   mutating func toggleWhatIfMenu() {
     guard !(window is WhatIfWindow) else { return overlay = nil }
-    let menu: WhatIfWindow = WhatIfWindow(about: selection, in: self)
+    let menu: WhatIfWindow = WhatIfWindow(
+      about: selection, in: self, afterQuestionAt: stepOfAnsweredQuestion)
     if overlay == nil, let id = selection.replica { selectReplica(id) }
-    (window, isRunning) = (menu, false)
+    window = menu
+    suspendRun()
+  }
+
+  /// The step at which the question of the shown outcome had all its commands.
+  private var stepOfAnsweredQuestion: Int? {
+    guard shownOutcome != nil else { return nil }
+    let lastCommand: Int = history.stepOfLastCommand(upTo: history.step) ?? 0
+    let step: Int = max(currentQuestion?.end ?? 0, lastCommand, stepOfLatestStop)
+    return step < history.step ? step : nil
   }
 
   /// The question that `O` answers and `U` takes back; a lesson's next stop ends it.
@@ -20,10 +30,7 @@ extension Model {
 
   /// Records a command that a key or the prompt has just given.
   mutating func recordQuestion(_ command: Command, after start: Int) {
-    switch command {
-    case .step, .run, .runUntil: return
-    default: break
-    }
+    guard command.role != .neither || command.isWorkload else { return }
     var question: AskedQuestion = AskedQuestion(
       command.isWorkload ? "" : command.text, after: start, upTo: history.step, at: replica)
     question.client = command.affectedClient
@@ -31,16 +38,17 @@ extension Model {
     let isChoice: Bool =
       command.reference != nil && tab == .viewChange
       && history.latestQuestion.map { $0.isTakenBackWhole && !$0.isAnswered } == true
-    record(question, isRequestOrRepair: !command.isFault || isChoice)
+    record(question, isFollowUp: !command.isFault || isChoice)
   }
 
-  private mutating func record(_ question: AskedQuestion, isRequestOrRepair: Bool) {
-    history.ask(question, isRequestOrRepair: isRequestOrRepair, since: stepOfLatestStop)
-    playback.hasOwnWork = true
+  private mutating func record(_ question: AskedQuestion, isFollowUp: Bool) {
+    history.ask(question, isRequestOrRepair: isFollowUp, since: stepOfLatestStop)
+    noteUserAction()
   }
 
   /// Performs all of a menu entry's commands or none, and closes the menu if they succeed.
   mutating func ask(_ plan: PlannedQuestion) {
+    if let step = plan.joinsQuestionAt { history.seek(step) }
     if plan.commands.count == 1, plan.commands[0].isPlanned {
       return performPlanned(plan.commands[0])
     }
@@ -50,11 +58,14 @@ extension Model {
     // A single fault can be taken back like any other.
     question.isTakenBackWhole = history.faults.last?.commands != plan.commands
     // An entry that only sends requests is a question of its own.
-    record(question, isRequestOrRepair: !plan.commands.contains { $0.isFault || $0.isWorkload })
+    let isRepair: Bool = !plan.commands.contains { $0.isFault || $0.isWorkload }
+    record(question, isFollowUp: isRepair || plan.joinsQuestionAt != nil)
     playback.undoLog.record(from: question.start, in: history)
     for command in plan.commands { leaveTour(unlessItExpects: command) }
-    (overlay, isRunning) = (nil, false)
-    showCommandNotice(plan.commands.summary, warning ?? plan.remark ?? hint(.outcome), work)
+    overlay = nil
+    let remark: String? = warning ?? plan.remark ?? (playback.isSuspended ? nil : hint(.outcome))
+    showCommandNotice(plan.commands.summary, remark, work)
+    pauseIfCommandsStopRun(after: question.start)
   }
 
   /// Gives a plan's commands and returns the question to record, or shows why one is rejected.
@@ -92,9 +103,9 @@ extension Model {
       let candidates: ArraySlice<MenuItem> = menu.items.prefix(menu.listing.isInvalid ? 0 : 7)
       if !candidates.isEmpty { printLine("the nearest entries:") }
       for item in candidates { printLine("  " + item.words(in: world)) }
-      showError(
-        "nothing was applied: "
-          + (menu.listing.problem ?? "no entry accounts for all of this; `fault-menu` lists them"))
+      let advice: String = "`fault-menu` lists the entries"
+      let remark: String = menu.listing.unreadWordsRemark ?? "no entry accounts for all of this"
+      showError("nothing was applied: " + (menu.listing.problem ?? "\(remark); \(advice)"))
       return .none
     }
     printLine("what if: \(item.words(in: world))")

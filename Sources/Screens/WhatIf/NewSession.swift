@@ -1,12 +1,14 @@
 internal import Cells
 internal import Language
-internal import PBFT
+package import PBFT
 package import Simulation
 
 /// The session that a question needs if the current cluster cannot answer it.
 package enum NewSession: Hashable, Sendable {
   case cluster(Configuration, PlannedQuestion)
   case demo(path: String, words: String)
+  /// A cluster with one more client, and the commands that repeat the current run in it.
+  case moreClients(Configuration, PlannedQuestion, selecting: ReplicaID, SequenceNumber?)
 
   /// The request with which every new cluster starts.
   package static let firstRequest: Command = .request(ClientID(0), .append(key: "x", value: "a"))
@@ -20,7 +22,7 @@ package enum NewSession: Hashable, Sendable {
   }
 }
 
-/// Enters and leaves the session of such a question.
+/// Enters the session of such a question.
 extension Model {
   /// Sets the question up in the session that has just been opened for it.
   ///
@@ -39,6 +41,16 @@ extension Model {
       let warning: String = plan.remark.map { "; " + $0 } ?? ""
       let commands: String = plan.commands.isEmpty ? "" : " (commands: \(plan.commands.summary))"
       showNotice("this is a new cluster\(warning); \(hints)\(commands)")
+    case .moreClients(let configuration, let plan, let replica, let sequence):
+      guard let performed = perform(plan) else { return }
+      question = performed
+      playback.hasOwnWork = true
+      cursor.select(replica)
+      cursor.sequence = sequence
+      actionLog.replicaBeforeSelecting = replica
+      showNotice(
+        "the logs are set up again, with \(configuration.clientCount) clients; "
+          + "\(hint(.earlierSession))\(remark)")
     case .demo(_, let words):
       // With the demo's commands recorded ahead, a step or the outcome replays them.
       skipToLastStop()
@@ -48,13 +60,5 @@ extension Model {
     }
     (question.start, question.followUpStart, question.opensSession) = (0, 0, true)
     history.store(question)
-  }
-
-  /// Replaces this session with an earlier one, and keeps the display preferences.
-  package mutating func returnToSession(_ earlier: Model, remark: String) {
-    replace(with: earlier)
-    (scenarioLibrary.openFilePath, overlay) = (earlier.openFilePath, nil)
-    _ = update(.resize(display.size))
-    showNotice("this is the earlier cluster again; \(hint(.question))\(remark)")
   }
 }

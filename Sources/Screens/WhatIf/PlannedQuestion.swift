@@ -10,6 +10,8 @@ package struct PlannedQuestion: Hashable, Sendable {
   var settings: [Setting] = []
   /// A warning to show once the question has been asked.
   var remark: String?
+  /// The earlier step at which it joins another question; nil if it is asked now.
+  var joinsQuestionAt: Int?
 
   var ownCommands: [Command] { ownIndices.sorted().map { commands[$0] } }
   var setUp: [Command] { commands.indices.filter { !ownIndices.contains($0) }.map { commands[$0] } }

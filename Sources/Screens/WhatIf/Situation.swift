@@ -40,6 +40,9 @@ enum Situation: Hashable, Sendable {
     nil, .proposal, .preparedRequest, .startedViewChange, .answeredRequest,
   ]
 
+  /// Whether the situation is a point in the protocol at which the fault itself happens.
+  var isMoment: Bool { self == .crashAfterProposal || Self.timings.contains(self) }
+
   func title(in world: World) -> String {
     let primary: String = world.settings.protocol.terms.primary
     return switch self {

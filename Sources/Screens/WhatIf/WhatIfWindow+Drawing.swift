@@ -14,23 +14,27 @@ extension WhatIfWindow {
         abs(index - selectedItemIndex) <= max(scene.display.size.rows, minimumScreenSize.rows)
       lines.append(.init(spans: isNear ? line(index, width, scene) : [], itemIndex: index))
     }
+    let arrowsField: String = field == .when ? "when" : "set-up"
     let hints: [String] =
       fields.count > 1
       ? ["Tab: next field  ← →: change it  ", "Tab ← →: change  "]
       : fields.count == 1
-        ? ["← →: set-up  Tab: edit  0-9: replica  ", "← →: set-up  "]
+        ? ["← →: \(arrowsField)  Tab: edit  0-9: replica  ", "← →: \(arrowsField)  "]
         : ["Tab: edit  0-9: replica  "]
-    let enter: [String] =
-      if case .toggle = selectedItem?.effect { ["open or close  "] } else {
-        (hints + [""]).map { "apply  " + $0 }
+    let keyHints: [String] =
+      switch selectedItem?.effect {
+      case nil: [items.isEmpty ? "" : "↓: pick an entry  "]
+      case .toggle: ["Enter: open or close  "]
+      case .action: ["Enter: apply  "]
+      default: (hints + [""]).map { "Enter: apply  " + $0 }
       }
     return ListContent(
       title: "What if"
         + (filter.isEmpty ? " (type a few letters to search)" : filter.titleSuffix(scene.glyphs))
-        + (listing.isSearch && !listing.isExact && !items.isEmpty ? " (partial matches)" : ""),
+        + (listing.unreadWordsRemark == nil ? "" : " (partial matches)"),
       lines: lines, selectedIndex: selectedItemIndex, detail: detail(scene, width),
       keyHints: firstFitting(
-        width - 2, enter.map { scene.asciiIfNeeded("Enter: \($0)Esc: close") }),
+        width - 2, keyHints.map { scene.asciiIfNeeded("\($0)Esc: close") }),
       minimumWidth: width, fillsHeight: true)
   }
 
@@ -58,7 +62,8 @@ extension WhatIfWindow {
     if index == selectedItemIndex {
       isAvailable = plan?.problem == nil
     } else if isAvailable, item.situation == nil {
-      isAvailable = item.commands.first.flatMap(scene.world.validationError) == nil
+      isAvailable =
+        item.commands.first.flatMap((earlierWorld ?? scene.world).validationError) == nil
     }
     let (mark, style): (String, Style) =
       item.isActive
@@ -80,10 +85,22 @@ extension WhatIfWindow {
 
   private func detail(_ scene: Scene, _ width: Int) -> [[Span]] {
     guard let item = selectedItem, let plan else {
-      return [[Span(listing.problem ?? filter.noMatchMessage)]]
+      guard let remark = listing.unreadWordsRemark else {
+        return [[Span(listing.problem ?? filter.noMatchMessage)]]
+      }
+      let advice: String = "Use other words, or press ↓ to pick an entry anyway."
+      return [[Span(remark.sentenceCased + ".", .fault)], [Span(scene.asciiIfNeeded(advice))]]
     }
-    if case .toggle = item.effect { return [[Span(item.explanation)]] }
+    switch item.effect {
+    case .toggle: return [[Span(item.explanation)]]
+    case .action(let action): return [[Span(item.explanation)], keyLine(for: action, scene)]
+    default: break
+    }
     var lines: [[Span]] = []
+    if fields.contains(.when) {
+      let value: String = "\(isDuringQuestion ? "during" : "after") the last question"
+      lines.append([Span("When: ", .label), fieldSpan(value, isSelected: field == .when, scene)])
+    }
     if let setUp = plan.setUp {
       lines.append([
         Span("Set-up: ", .label),
@@ -102,9 +119,18 @@ extension WhatIfWindow {
       ])
       if let remark = plan.question.remark { lines.append([Span(remark, .fault)]) }
     }
-    guard case .messages(let fault) = item.effect else { return lines + [[Span(item.explanation)]] }
+    guard case .messages(let fault) = item.effect else {
+      return lines + [[Span(plan.timing ?? item.explanation)]]
+    }
     // A narrow screen cuts the line itself off.
     return lines + [width < 66 ? line(selectedItemIndex, width, scene) : [Span(fault.explanation)]]
+  }
+
+  private func keyLine(for action: Action, _ scene: Scene) -> [Span] {
+    let hasBackspace: Bool = action == .listFaults && scene.lesson?.isTaught != true
+    let binding: KeyBinding? = scene.keys.binding(hasBackspace ? .goBackInLesson : action)
+    guard let binding, !binding.keys.isEmpty else { return [] }
+    return [Span("Key: ", .label), Span(binding.firstLabel, Style(.key))]
   }
 
   /// A click on a field of the selected line changes it, and one elsewhere in that line applies it.
@@ -112,8 +138,11 @@ extension WhatIfWindow {
     let content: ListContent = listContent(in: context.scene)
     let layout: ListWindowLayout = ListWindowLayout(content, in: context.layout.tabArea)
     if layout.detailRegion.contains(position) {
-      let isOnSetUp: Bool = plan?.setUp != nil && position.y == layout.detailRegion.y
-      return isOnSetUp ? change(.setUp, by: 1, &context) : click(line: selectedItemIndex, &context)
+      let fieldsByRow: [Field] = [.when, .setUp].filter(fields.contains)
+      guard let field = fieldsByRow.dropFirst(position.y - layout.detailRegion.y).first else {
+        return click(line: selectedItemIndex, &context)
+      }
+      return change(field, by: 1, &context)
     }
     guard let row = layout.list.index(at: position), let index = content.lines[row].itemIndex else {
       return

@@ -8,9 +8,14 @@ struct WhatIfWindow: ListWindow {
   /// Something about the selected item that the arrows can change.
   enum Field: Hashable, Sendable {
     case messages(MessageFault.Field), setUp
+    /// Whether the fault happens during the question whose outcome is shown, or after it.
+    case when
 
     var takesReplica: Bool { self == .messages(.sender) || self == .messages(.recipients) }
   }
+
+  /// The index while the text has unread words, and the user has not picked a line.
+  private static let noSelection: Int = -1
 
   var selectedItemIndex: Int = 0 {
     didSet { if selectedItemIndex != oldValue { selectedField = nil } }
@@ -27,12 +32,18 @@ struct WhatIfWindow: ListWindow {
   private var needsSearch: Bool = true
   private var searchedText: String?
   private var plannedItem: MenuItem?
+  /// The step at which the question whose outcome is shown had been asked.
+  private let stepOfQuestion: Int?
+  private(set) var isDuringQuestion: Bool = false
+  /// The simulation at `stepOfQuestion`, while the entries are about that state.
+  @CopyOnWrite private(set) var earlierWorld: World?
   let showsSelectedReplica: Bool = true
 
   init(
     about selection: SelectedItem, in state: some SharedState, searching text: String = "",
-    opening groups: [MenuItem.Group] = []
+    opening groups: [MenuItem.Group] = [], afterQuestionAt stepOfQuestion: Int? = nil
   ) {
+    self.stepOfQuestion = stepOfQuestion
     (self.selection, filter) = (selection, SearchFilter(text, acceptsSentences: true))
     subject = MenuCatalogue.Subject(
       replica: selection.replica ?? state.replica, client: state.cursor.client)
@@ -49,8 +60,9 @@ struct WhatIfWindow: ListWindow {
 
   var fields: [Field] {
     let setUp: [Field] = plan?.setUp == nil ? [] : [.setUp]
-    guard case .messages = selectedItem?.effect else { return setUp }
-    return MessageFault.Field.allCases.map(Field.messages) + setUp
+    let when: [Field] = stepOfQuestion != nil && selectedItem?.actsOnCluster == true ? [.when] : []
+    guard case .messages = selectedItem?.effect else { return setUp + when }
+    return MessageFault.Field.allCases.map(Field.messages) + setUp + when
   }
 
   /// A search has already chosen the verb and the kind of message, so the arrows start elsewhere.
@@ -80,18 +92,29 @@ struct WhatIfWindow: ListWindow {
   }
 
   mutating func refresh(from model: Model) -> Bool {
-    update(model)
+    guard isDuringQuestion, let stepOfQuestion else {
+      earlierWorld = nil
+      update(model)
+      return true
+    }
+    var earlier: Model = model
+    earlier.history.seek(stepOfQuestion)
+    earlierWorld = earlier.world
+    update(earlier)
     return true
   }
 
   /// Searches and tries the selected item here, and not for every frame.
   private mutating func update(_ state: some SharedState) {
     if needsSearch {
-      let (index, tag): (Int, String?) = (selectedItemIndex, selectedItem?.tag)
+      let (index, tag, field): (Int, String?, Field?) = (
+        selectedItemIndex, selectedItem?.tag, selectedField
+      )
       findItems(state)
       // Choosing another replica or opening a group keeps the chosen line.
       if searchedText == filter.text, items.indices.contains(index), items[index].tag == tag {
         selectedItemIndex = index
+        if field == .when { selectedField = field }
       }
       searchedText = filter.text
     }
@@ -104,6 +127,7 @@ struct WhatIfWindow: ListWindow {
     let query: MenuQuery = MenuQuery(filter.text, about: subject, in: state.world)
     listing.update(for: query, about: selection, in: state)
     (selectedItemIndex, selectedField, needsSearch) = (0, nil, false)
+    if listing.unreadWordsRemark != nil { selectedItemIndex = Self.noSelection }
     guard !listing.isSearch, selection.isTraffic, !query.subject.isNamed else { return }
     selectedItemIndex =
       items.firstIndex { if case .messages = $0.effect { true } else { false } } ?? 0
@@ -113,23 +137,27 @@ struct WhatIfWindow: ListWindow {
     if case .character = key {} else { leadingDigit = nil }
     if case .toggle(let group) = selectedItem?.effect, [.enter, .left, .right].contains(key) {
       let opens: Bool = key == .enter ? !listing.openGroups.contains(group) : key == .right
+      if opens == listing.openGroups.contains(group) {
+        context.showError("this group is already \(opens ? "open" : "closed")")
+      }
       if opens { listing.openGroups.insert(group) } else { listing.openGroups.remove(group) }
       needsSearch = true
       return true
     }
     switch key {
     case .character(let character)
-    where character.isNumber || character == " "
-      || leadingDigit != nil && "%.,<>-".contains(character):
+    where character.isNumber || leadingDigit != nil && " %.,<>-".contains(character):
       type(character, &context)
     case .left, .right: change(field, by: key == .left ? -1 : 1, &context)
     case .tab where fields.count > 1:
       selectedField = fields.drop { $0 != field }.dropFirst().first ?? fields.first
-    case .backTab: selectedField = fields.prefix { $0 != field }.last ?? fields.last
+    case .backTab where fields.count > 1:
+      selectedField = fields.prefix { $0 != field }.last ?? fields.last
+    case .backTab: context.showError("this entry has no other field")
     case .tab, .character(":"):
       context.request(.openPrompt(selectedItem?.commands.first?.text ?? plan?.lines.first ?? ""))
     case .enter: apply(&context)
-    default: return moveSelection(key, among: items.count)
+    default: return moveSelection(key, among: items.count, &context)
     }
     return true
   }
@@ -142,6 +170,9 @@ struct WhatIfWindow: ListWindow {
         case .messages(let field) = selectedField, fault.set(field, to: ReplicaID(index))
       {
         return listing.items[selectedItemIndex].effect = .messages(fault)
+      }
+      if filter.isEmpty, subject.replica == ReplicaID(index), subject.client == nil {
+        context.notice = Notice("the entries are about \(subject.replica)")
       }
       if filter.isEmpty { leadingDigit = (String(character), subject) }
       subject = MenuCatalogue.Subject(replica: ReplicaID(index), isNamed: true)
@@ -157,21 +188,31 @@ struct WhatIfWindow: ListWindow {
   mutating func change(_ field: Field?, by distance: Int, _ context: inout ActionContext) {
     guard let field else { return context.showError("this line has nothing to change") }
     selectedField = field
+    guard field != .when else {
+      isDuringQuestion.toggle()
+      listing.forgetState()
+      (needsSearch, plannedItem) = (true, nil)
+      return
+    }
     guard case .messages(var fault) = selectedItem?.effect, case .messages(let part) = field else {
       return listing.items[selectedItemIndex].changeSetUp(by: distance)
     }
-    fault.change(part, by: distance, in: context.world)
+    fault.change(part, by: distance, in: earlierWorld ?? context.world)
     listing.items[selectedItemIndex].effect = .messages(fault)
   }
 
   func apply(_ context: inout ActionContext) {
     guard let plan else {
-      return context.showError(listing.problem ?? "nothing matches the search")
+      let advice: String? = listing.unreadWordsRemark.map { "\($0); ↓ picks an entry anyway" }
+      return context.showError(advice ?? listing.problem ?? "nothing matches the search")
     }
     if let problem = plan.problem { return context.showError(problem) }
-    context.request(
-      plan.effect == .none
-        ? .ask(plan.question)
-        : .eventLoopEffect(plan.effect))
+    if case .action(let action) = selectedItem?.effect {
+      return context.request(.closeWindow, .action(action))
+    }
+    guard plan.effect == .none else { return context.request(.eventLoopEffect(plan.effect)) }
+    var question: PlannedQuestion = plan.question
+    question.joinsQuestionAt = isDuringQuestion ? stepOfQuestion : nil
+    context.request(.ask(question))
   }
 }

@@ -55,7 +55,8 @@ struct ActionsMenu: ListWindow {
       filter = newFilter
     } else if keys.defaultKey(key) == .enter {
       click(line: selectedItemIndex, &context)
-    } else if !moveSelection(keys.defaultKey(key), among: availableActions(in: context.world).count)
+    } else if !moveSelection(
+      keys.defaultKey(key), among: availableActions(in: context.world).count, &context)
     {
       guard let action = keys.action(for: key, on: context.cursor.tab),
         offeredActions.contains(where: { $0.action == action })

@@ -26,6 +26,13 @@ struct BranchComparisonWindow: Window {
     }
     let maxStepsAfterFork = lengthsAfterFork.max() ?? 0
     switch key {
+    case _ where history.branches.count == 2 && [.up, .down, .character("j")].contains(key):
+      context.showError("there is no third branch to compare with")
+    case .home where stepsAfterFork == 0: context.showError("the two branches split at this step")
+    case .end where stepsAfterFork == nil: context.showError("neither branch has a later step")
+    case .pageUp where scrollOffset == 0: context.showError("this is the start of the text")
+    case .pageDown where scrollOffset >= maxScrollOffset(of: currentComparison, in: context.scene):
+      context.showError("this is the end of the text")
     case .up: otherBranch = adjacentBranch(in: history, by: -1)
     case .down, .character("j"): otherBranch = adjacentBranch(in: history, by: 1)
     case .left:
@@ -51,6 +58,10 @@ struct BranchComparisonWindow: Window {
     return true
   }
 
+  private func maxScrollOffset(of comparison: Comparison, in scene: Scene) -> Int {
+    BranchComparisonDrawing(scene: scene).maxScrollOffset(comparison, in: BodyLayout(scene).tabArea)
+  }
+
   /// Scrolls the window, as Page Up and Page Down do.
   ///
   /// The wheel must not act as the arrow keys here, because those select another branch.
@@ -66,11 +77,7 @@ struct BranchComparisonWindow: Window {
     let currentComparison: Comparison = comparison(in: history)
     cachedComparison = currentComparison
     if model.display.meetsMinimumSize {
-      scrollOffset = min(
-        scrollOffset,
-        BranchComparisonDrawing(scene: scene).maxScrollOffset(
-          currentComparison, in: BodyLayout(scene).tabArea)
-      )
+      scrollOffset = min(scrollOffset, maxScrollOffset(of: currentComparison, in: scene))
     }
     return true
   }

@@ -24,11 +24,11 @@ struct HelpWindow: ScrollingWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    guard filter.isEmpty, key == .tab || key == .backTab else { return scroll(with: key, context) }
+    guard filter.isEmpty, key == .tab || key == .backTab else { return scroll(with: key, &context) }
     let startRows: [Int] = HelpTextBuilder(scene: context.scene).helpSectionStartRows
-    scrollOffset =
-      (key == .tab ? startRows.first { $0 > scrollOffset } : startRows.last { $0 < scrollOffset })
-      ?? 0
+    let next: Int? = startRows.first { $0 > scrollOffset }
+    let previous: Int? = startRows.last { $0 < scrollOffset }
+    scrollOffset = (key == .tab ? next : previous ?? startRows.last) ?? 0
     return true
   }
 }
@@ -83,7 +83,9 @@ struct HelpTextBuilder: Drawing {
           Span("Equivalent command", .muted), to: [columnHeadings], width),
         at: 0)
     }
-    if filter.isEmpty { helpSections.insert(essentialsSection(width: width, keyWidth), at: 0) }
+    if filter.isEmpty {
+      helpSections.insert(contentsOf: essentialSections(width: width, keyWidth), at: 0)
+    }
     let inputDeviceSections: [LegendSection] = [
       ("Mouse", mouseHelp), ("Presentation remote", presentationRemoteHelp),
     ].map {
@@ -100,11 +102,14 @@ struct HelpTextBuilder: Drawing {
     return helpSections
   }
 
-  private func essentialsSection(width: Int, _ keyWidth: Int) -> [[Span]] {
-    [Self.heading("Ten keys to start with")]
-      + KeyTable.essentials.flatMap {
-        entryRows(Span(scene.keyLabel($0.action), Style(.key)), [Span($0.text)], width, keyWidth)
-      }
+  private func essentialSections(width: Int, _ keyWidth: Int) -> [[[Span]]] {
+    KeyTable.essentials.map { section in
+      [Self.heading(section.title)]
+        + section.keys.flatMap {
+          let key: Span = Span(scene.keyLabel($0.action), Style(.key))
+          return entryRows(key, [Span(scene.asciiIfNeeded($0.text))], width, keyWidth)
+        }
+    }
   }
 
   private func keyBindingSection(
@@ -154,8 +159,9 @@ struct HelpTextBuilder: Drawing {
         "click",
         "Select an item, open the actions of the selected one, or go to a step on the timeline bar"
       ),
+      ("right click", "Open the actions of an item"),
       ("drag", "Move along the timeline bar"),
-      ("wheel", "Scroll the pane under the pointer"),
+      ("wheel", "Scroll the pane under the pointer; over the Cluster tab's diagram, step"),
       (
         "Shift",
         scene.keys.replacingKeyNames(

@@ -15,7 +15,9 @@ struct InvariantsWindow: ListWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let invariants: [Invariant] = context.world.invariants
-    guard key == .left || key == .enter else { return moveSelection(key, among: invariants.count) }
+    guard key == .left || key == .enter else {
+      return moveSelection(key, among: invariants.count, &context)
+    }
     let invariant: Invariant = invariants[min(selectedItemIndex, invariants.count - 1)]
     if let earliestViolation = firstViolation(invariant, in: context.scene) {
       context.request(.historyCommand(.goTo(step: earliestViolation.step, branch: nil)))

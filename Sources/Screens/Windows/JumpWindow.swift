@@ -35,7 +35,7 @@ struct JumpWindow: ListWindow {
     )
     selectedItemIndex = min(selectedItemIndex, items.count - 1)
     guard [.left, .right, .enter].contains(key) else {
-      return moveSelection(key, among: items.count)
+      return moveSelection(key, among: items.count, &context)
     }
     switch items[selectedItemIndex] {
     case .lessonStop where key == .left: context.request(.goToPreviousLessonStop)

@@ -99,7 +99,9 @@ extension ListWindow {
 
   /// Moves the selection among `count` selectable items; returns false if `key` is not a navigation
   /// key.
-  mutating func moveSelection(_ key: Key, among count: Int) -> Bool {
+  mutating func moveSelection(_ key: Key, among count: Int, _ context: inout ActionContext) -> Bool
+  {
+    let before: Int = selectedItemIndex
     switch key {
     case .up: selectedItemIndex -= 1
     case .down, .character("j"): selectedItemIndex += 1
@@ -110,6 +112,10 @@ extension ListWindow {
     default: return false
     }
     selectedItemIndex = max(min(selectedItemIndex, count - 1), 0)
+    if selectedItemIndex == before {
+      let isUpwards: Bool = [.up, .pageUp, .home].contains(key)
+      context.showError("this is the \(isUpwards ? "start" : "end") of the list")
+    }
     return true
   }
 

@@ -35,21 +35,25 @@ extension ScrollingWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    scroll(with: key, context)
+    scroll(with: key, &context)
   }
 
   /// Scrolls the window in response to `key`, and returns whether the key was handled.
   ///
   /// A window that shows the current simulation step ignores Page Up, Page Down and Home, so that
   /// the user can still move through the history with those keys.
-  mutating func scroll(with key: Key, _ context: ActionContext) -> Bool {
+  mutating func scroll(with key: Key, _ context: inout ActionContext) -> Bool {
     let scrollRowsByKey: [Key: Int] = [
       .up: -1, .down: 1, .character("j"): 1, .pageUp: -10, .pageDown: 10, .home: -10_000,
     ]
     guard let rows = scrollRowsByKey[key], abs(rows) == 1 || !showsCurrentStep else { return false }
     let region: Region = context.layout.tabArea
     let maxScroll: Int = windowLayout(region, lines(for: region, context.scene)).maxScroll
-    scrollOffset = min(max(min(scrollOffset, maxScroll) + rows, 0), maxScroll)
+    let offset: Int = min(scrollOffset, maxScroll)
+    scrollOffset = min(max(offset + rows, 0), maxScroll)
+    if scrollOffset == offset {
+      context.showError("this is the \(rows < 0 ? "start" : "end") of the text; Esc closes it")
+    }
     return true
   }
 

@@ -57,7 +57,7 @@ struct ValuesWindow: ListWindow {
             ? .watchOff(selectedExpression) : .watch(selectedExpression)))
     default:
       selectedItemIndex = min(selectedItemIndex, expressions.count - 1)
-      return moveSelection(key, among: expressions.count)
+      return moveSelection(key, among: expressions.count, &context)
     }
     return true
   }

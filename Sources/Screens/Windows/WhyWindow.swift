@@ -36,6 +36,7 @@ struct WhyWindow: Window {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
+    let before: PhaseGridCell = cell
     switch key {
     case .up: move(down: -1, in: context.scene)
     case .down, .character("j"): move(down: 1, in: context.scene)
@@ -65,6 +66,7 @@ struct WhyWindow: Window {
       }
     default: return false
     }
+    if key != .enter, cell == before { context.showError("there is nothing further that way") }
     return true
   }
 

@@ -13,8 +13,8 @@ protocol Window: Sendable {
   ///
   /// If so, the shortcuts that move through the history work while the window is open.
   var showsCurrentStep: Bool { get }
-  /// Whether an action that the window does not use closes it, and then acts as usual.
-  var closesForOtherActions: Bool { get }
+  /// Returns whether the window stays open when a key that it does not use performs `action`.
+  func staysOpen(for action: Action) -> Bool
   /// Whether the window receives key presses unchanged.
   ///
   /// If false, a custom shortcut from the user's settings is first translated to the default key
@@ -48,7 +48,6 @@ protocol Window: Sendable {
 extension Window {
   var showsSelectedReplica: Bool { false }
   var showsCurrentStep: Bool { false }
-  var closesForOtherActions: Bool { false }
   var receivesRawKeys: Bool { false }
   var search: SearchFilter? { nil }
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool { false }
@@ -60,20 +59,18 @@ extension Window {
   mutating func click(at position: Position, _ context: inout ActionContext) {}
   mutating func refresh(from model: Model) -> Bool { true }
 
-  /// Returns whether an action may run while the window is open.
+  /// A window stays open for global actions, and for those that change what it shows.
   ///
-  /// - Global actions, such as quitting, are always allowed.
-  /// - Opening a window such as the What if menu is allowed, unless the help window is open.
-  /// - Selecting another replica is allowed if the window shows the selected replica.
-  /// - Moving to another step is allowed if the window shows the current step.
-  func allows(_ action: Action) -> Bool {
+  /// The key that opens a window also closes it, so that key must find the window still open.
+  func staysOpen(for action: Action) -> Bool {
     switch action {
-    case _ where action.isGlobal || closesForOtherActions: true
-    case .outcome, .replayWithoutCommand: showsCurrentStep
+    case _ where action.isGlobal: true
     case .faultMenu, .explainProgress, .showReplicaState, .toggleJumpMenu, .compareBranches,
-      .addNote,
       .chooseVariableToWatch, .invariants:
-      !(self is HelpWindow)
+      true
+    case .undo: showsCurrentStep
+    // One Backspace too many in a search must not lead to the removal of a fault.
+    case .goBackInLesson where search != nil: true
     case .selectReplica, .nextPane, .previousPane: showsSelectedReplica
     case .forward, .back, .stepToSignificantEvent, .goToStart, .goToEnd, .pageUpOrDown, .next,
       .previous,

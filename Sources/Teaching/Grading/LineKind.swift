@@ -36,7 +36,8 @@ enum LineKind: Sendable {
     let isCanonical: Bool = (try? PromptCommand(parsing: line, in: context.vocabulary)) != nil
     switch command {
     case .screen(.withoutArguments(.play)): self = .playback
-    case .screen(.withoutArguments(.replay)), .classroom(.reset, _):
+    case .screen(.withoutArguments(.replay)), .screen(.withoutArguments(.newSession)),
+      .classroom(.reset, _):
       self = isCanonical ? .forbidden : .doubtful
     case .query, .screen, .classroom: self = .display
     case .some(let command) where isCanonical && Submission.Jump(command) != nil: self = .doubtful

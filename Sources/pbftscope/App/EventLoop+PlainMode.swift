@@ -95,9 +95,12 @@ extension EventLoop {
     case .open(let path): open(path, by: InterruptHandler.read)
     case .startCluster(let configuration): startCluster(configuration)
     case .askInNewSession(let session): ask(in: session)
+    case .startOver: startOver()
     case .returnToEarlierSession: returnToEarlierSession()
+    case .returnToLaterSession: returnToLaterSession()
     case .screenshot: saveScreenshot(of: Self.defaultScreenSize)
-    case .none, .redraw, .setMouseCapture, .quit: break
+    case .none: releaseLaterSessions()
+    case .redraw, .setMouseCapture, .quit: break
     }
   }
 }

@@ -69,11 +69,12 @@ extension EventLoop {
   /// Returns a note on whether the previous session was autosaved; nil if the new one cannot start.
   @discardableResult
   mutating func ask(in session: NewSession) -> String? {
-    let sessions: [EarlierSession] =
-      earlierSessions + [(model, scenario, overwritableFiles, journal)]
+    let sessions: [HeldSession] = earlierSessions + [currentSession]
     let autosaveNote: String? =
       switch session {
       case .cluster(let configuration, _): replaceSession(with: configuration)
+      case .moreClients(let configuration, _, _, _):
+        replaceSession(with: SessionFile.LoadedRun(History(configuration, limit: maxSteps)))
       case .demo(let path, _):
         replaceSession(resolveScenarioPath(path), toLine: nil, by: readWithoutScreen)?.autosaveNote
       }
@@ -88,27 +89,64 @@ extension EventLoop {
       return model.showFileError(
         "the earlier session is no longer open; see `pbftscope resume --list`")
     }
+    laterSessions.append(currentSession)
     var autosaveNote: String = closeJournal()
     if !model.playback.hasOwnWork, journal?.removeIfOnlyViewed() == true { autosaveNote = "" }
-    model.returnToSession(earlier.model, remark: autosaveNote)
-    (scenario, overwritableFiles, journal) = (
-      earlier.scenario, earlier.overwritableFiles, earlier.journal
-    )
+    model.returnToEarlierSession(earlier.model, remark: autosaveNote)
+    takeFiles(of: earlier)
+  }
+
+  mutating func returnToLaterSession() {
+    guard let later = laterSessions.popLast() else {
+      return model.showFileError(
+        "the later session is no longer open; see `pbftscope resume --list`")
+    }
+    earlierSessions.append(currentSession)
+    _ = closeJournal()
+    model.returnToLaterSession(later.model)
+    takeFiles(of: later)
+  }
+
+  /// Unlocks the journals of the sessions that `redo` can no longer return to.
+  mutating func releaseLaterSessions() {
+    if !model.canReturnToLaterSession { laterSessions = [] }
+  }
+
+  /// Starts the session with which the program starts, and keeps the current one to return to.
+  mutating func startOver() {
+    let isWorthKeeping: Bool = !model.isAtFirstStart(of: firstConfiguration)
+    let sessions: [HeldSession] = earlierSessions + (isWorthKeeping ? [currentSession] : [])
+    guard let autosaveNote = replaceSession(with: firstConfiguration) else { return }
+    earlierSessions = sessions.suffix(Self.maxEarlierSessions)
+    model.showFirstScreen(
+      hasEarlierSession: !sessions.isEmpty,
+      remark: model.scenarioLibrary.isAutosaved ? "" : autosaveNote)
+  }
+
+  private var currentSession: HeldSession { (model, scenario, overwritableFiles, journal) }
+
+  private mutating func takeFiles(of session: HeldSession) {
+    scenario = session.scenario
+    overwritableFiles = session.overwritableFiles
+    journal = session.journal
     journal?.makeNewest()
   }
 
   /// Returns a note on whether the previous session was autosaved; nil if the cluster cannot start.
   private mutating func replaceSession(with configuration: Configuration) -> String? {
     do {
-      let loadedRun = try SessionFile.makeInitialRun(configuration, maxSteps)
-      let autosaveNote = closeJournal()
-      startSession(loadedRun, from: nil)
-      overwritableFiles = OverwritableFiles()
-      return autosaveNote
+      return replaceSession(with: try SessionFile.makeInitialRun(configuration, maxSteps))
     } catch {
       model.showFileError("cannot start this cluster: \(error.description)")
       return nil
     }
+  }
+
+  private mutating func replaceSession(with run: SessionFile.LoadedRun) -> String {
+    let autosaveNote = closeJournal()
+    startSession(run, from: nil)
+    overwritableFiles = OverwritableFiles()
+    return autosaveNote
   }
 
   /// Finishes the current session's autosave journal.
@@ -158,7 +196,8 @@ extension EventLoop {
   private mutating func startSession(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
     model.open(loadedRun.history, loadedRun.lesson)
     model.openFilePath = file.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }
-    (scenario, earlierSessions) = (loadedRun.scenario, [])
+    scenario = loadedRun.scenario
+    (earlierSessions, laterSessions) = ([], [])
     journal = journal.map { Journal(of: model, from: loadedRun, in: $0.folder) }
     journal?.makeNewest()
   }

@@ -12,15 +12,19 @@ internal import Terminal
 /// It reads input, updates the model, performs each `UpdateEffect`, autosaves the session and draws
 /// the next frame.
 struct EventLoop {
-  typealias EarlierSession = (
+  typealias HeldSession = (
     model: Model, scenario: Scenario, overwritableFiles: OverwritableFiles, journal: Journal?
   )
 
   var model: Model
   /// The scenario on which the current session is based.
   var scenario: Scenario
-  /// The sessions that questions have replaced, the latest last.
-  var earlierSessions: [EarlierSession] = []
+  /// The sessions that questions and new starts have replaced, the latest last.
+  var earlierSessions: [HeldSession] = []
+  /// The sessions that undo has just left, the latest last.
+  var laterSessions: [HeldSession] = []
+  /// The cluster that the program starts with when it has no file.
+  var firstConfiguration: Configuration = Configuration()
   /// The file to which the session is autosaved, if any.
   var journal: Journal?
   /// The file given on the command line.
@@ -181,7 +185,7 @@ struct EventLoop {
   /// Performs the side effect of a model update; returns false if the program should quit.
   private mutating func perform(_ effect: UpdateEffect, on console: inout Console) -> Bool {
     switch effect {
-    case .none: break
+    case .none: releaseLaterSessions()
     case .redraw: console.setNeedsFullRedraw()
     case .save(let path): save(path)
     case .export(let path, let options):
@@ -194,7 +198,9 @@ struct EventLoop {
       loadWithProgress(path, on: &console) { eventLoop, read in eventLoop.open(path, by: read) }
     case .startCluster(let configuration): startCluster(configuration)
     case .askInNewSession(let session): ask(in: session)
+    case .startOver: startOver()
     case .returnToEarlierSession: returnToEarlierSession()
+    case .returnToLaterSession: returnToLaterSession()
     case .screenshot: saveScreenshot(of: console.size)
     case .setMouseCapture(let isEnabled): console.setMouseEnabled(isEnabled)
     case .quit:

@@ -91,6 +91,7 @@ struct OpenCommand: ParsableCommand {
       model, on: loadedRun.scenario, journal: autosaveJournal, maxSteps: maxSteps, launchFile: file,
       overwritableFiles: loadedRun.isSafeToOverwrite && toLine == nil
         ? overwritableFiles : OverwritableFiles())
+    if file == nil { eventLoop.firstConfiguration = loadedRun.history.world.configuration }
     if plain {
       try eventLoop.runPlainMode(reporting: preferences.settingsErrors)
     } else {

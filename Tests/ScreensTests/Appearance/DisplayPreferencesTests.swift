@@ -167,10 +167,10 @@ import Testing
 
   @Test func `the guided tour and on-screen hints show the user's custom key bindings`() throws {
     var driver = try driver(
-      "key n down\nkey N request\nkey ] step\nkey P phase\nkey O step\nkey Z outcome")
+      "key n down\nkey N request\nkey ] step\nkey P phase\nkey c step\nkey Z crash")
     driver.model.toggleTour()
-    driver.press(.character(" "), times: 2)
-    #expect(driver.text.containsWords("Press Z to run to the outcome"))
+    driver.command("run 1s")
+    #expect(driver.text.containsWords("press Z to crash the primary"))
     let keyMap = driver.model.keys
     #expect(
       keyMap.replacingKeyNames("at n = 1, n = 2; n sends a new request")

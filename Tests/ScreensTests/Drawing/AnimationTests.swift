@@ -174,7 +174,7 @@ import Testing
     playbackDriver.type(" ")
     _ = playbackDriver.measurePlaybackSeconds { $0.model.history.step >= 20 }
     steppingDriver.press(.step, times: playbackDriver.model.history.step - 2)
-    playbackDriver.type("n ")
+    playbackDriver.type("n")
     steppingDriver.type("n")
     _ = playbackDriver.measurePlaybackSeconds { $0.model.history.step >= 90 }
     steppingDriver.press(

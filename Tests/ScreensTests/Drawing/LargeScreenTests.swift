@@ -69,7 +69,7 @@ import Testing
         if driver.model.tab != tab { driver.press(.character(tab.shortcutKey)) }
         if let layoutToggleKey { driver.press(layoutToggleKey) }
         // Pressing F12 clears any status message that the previous key press left on screen.
-        driver.press(.function(12))
+        driver.dismissNotice()
         for size in Sweep.sample(Self.sizes, offset: offset / layoutToggleKeys.count) {
           driver.resize(size.columns, size.rows)
           driver.model.finishHistoryScans()

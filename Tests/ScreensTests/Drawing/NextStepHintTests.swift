@@ -16,7 +16,7 @@ import Testing
       driver.resize(size.columns, size.rows)
       for _ in 0..<2 {
         let text: String = draw(driver.model, size).text
-        #expect(text.ranges(of: "n to send a new request").count == 1, "\(text)")
+        #expect(text.ranges(of: #/ to send a (new )?request/#).count == 1, "\(text)")
         driver.press(.right)
       }
     }

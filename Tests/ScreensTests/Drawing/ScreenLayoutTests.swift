@@ -173,7 +173,7 @@ enum RandomScreens {
     if model.display.isZoomed != (randomSource.integer(below: 4) == 0), model.activeFilter == nil {
       press(.character("z"))
     }
-    if randomSource.integer(below: 2) == 0 { press(.function(12)) }
+    if randomSource.integer(below: 2) == 0 { model.notice = nil }
     for key in window { press(key) }
     return model
   }

@@ -172,11 +172,12 @@ import Testing
     }
   }
 
-  @Test func `the footer shows the help and quit keys at widths from 60 to 200 columns`() throws {
+  @Test func `the footer always shows the help key, and the quit key on a wide screen`() throws {
     let driver = try ScreenshotState.request.driver()
     for columns in 60...200 {
       let footer = driver.render(columns, 24).text.split(separator: "\n").last ?? ""
-      #expect(footer.contains("? help") && footer.contains("q quit"), "at \(columns)")
+      #expect(
+        footer.contains("? help") && footer.contains("q quit") == (columns >= 100), "at \(columns)")
     }
   }
 

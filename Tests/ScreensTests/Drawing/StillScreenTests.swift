@@ -92,7 +92,7 @@ struct StillScreenTests {
   @Test func aScenarioWithoutTextHasNoCaption() throws {
     var driver = try ScreenDriver(
       lesson: Lesson(try Scenario(parsing: "request alice get x\nrun 100ms")))
-    driver.expect("Press space to begin")
+    driver.expect("press space to play the file's commands")
     for key in ["space", "left"] {
       driver.pressKeys(key)
       #expect(driver.lines(of: "lesson").isEmpty)

@@ -129,7 +129,7 @@ import Testing
   @Test func `a crash can be undone with two key presses`() throws {
     var driver = try ScreenDriver("").withCards
     driver.pressKeys("c )")
-    #expect(driver.pressKeys("del enter") <= 2)
+    #expect(driver.pressKeys("bksp enter") <= 2)
     driver.expect("took back `crash R0`", "view 0 primary R0", "alice got the result", "faulty 0/1")
   }
 }

@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `every shortcut except Escape does something or shows a status message, on every tab`(
+  func `every shortcut does something or shows a status message, on every tab`(
     _ index: Int
   )
     throws
@@ -51,8 +51,7 @@ import Testing
       tabDriver.model.notice = nil
       let screenBefore = tabDriver.render(120, 40)
       for entry in Sweep.sample(KeyTable.table, offset: index + tabIndex) {
-        // Escape is exempt, because it does nothing when there is nothing to close.
-        for key in entry.keys where key != .escape {
+        for key in entry.keys {
           var driver = tabDriver
           let response = driver.press(key)
           let isScreenUnchanged = driver.render(120, 40) == screenBefore
@@ -61,6 +60,33 @@ import Testing
               || driver.model.overlay != nil,
             "\(key) (\(entry.shortTitle)) on the page \(tab), \(state.name)")
         }
+      }
+    }
+  }
+
+  @Test(arguments: [
+    "b", "b 2", "b c r", "?", "y", "k", "!", "'", "p", "v", "J", "O", "O y", "O enter", "enter",
+    "bksp",
+    "L /", "S s e e d enter", ":", ": w h e r e enter",
+  ])
+  func `in a window, every key does something or shows why not`(opening: String) throws {
+    var start = try ScreenDriver("", "step 8", "crash R1", "step 5", "back 9", "crash R2", "step 3")
+    start.pressKeys(opening)
+    try #require(start.model.overlay != nil)
+    let keys: [Key] = [
+      .up, .down, .left, .right, .home, .end, .pageUp, .pageDown, .tab, .backTab, .enter,
+      .backspace,
+      .delete, .shiftRight, .function(9), .character(" "), .character("0"), .character("c"),
+      .character("j"), .character("/"),
+    ]
+    for key in keys {
+      var driver = start
+      // The second press meets the end of a list, or a value that is already set.
+      for _ in 1...2 where driver.model.overlay != nil {
+        driver.model.notice = nil
+        let before = driver.render(80, 24)
+        let effect = driver.press(key)
+        #expect(effect != .none || driver.render(80, 24) != before, "\(key)\n\(before.text)")
       }
     }
   }

@@ -178,7 +178,7 @@ import Testing
     #expect(driver.shows("2/3 The primary proposes it. Look at R0."))
     driver.press(.character(" "))
     #expect(driver.shows("3/3 Done.") && driver.shows("alice got \"a\""))
-    driver.press(.character(" "))
+    driver.press(.pageDown)
     #expect(driver.shows("the lesson is over"))
     driver.press(.backspace)
     #expect(driver.shows("2/3 The primary"))
@@ -270,7 +270,7 @@ import Testing
     }
     // One Esc closes a window, and one clears a search.
     driver.press(.escape, .escape, .character("C"))
-    #expect(driver.shows("q quit"), "\(driver.text)")
+    #expect(driver.shows("? help"), "\(driver.text)")
   }
 }
 

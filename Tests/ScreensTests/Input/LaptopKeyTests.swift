@@ -34,7 +34,7 @@ import Testing
     #expect(driver.model.history.branches.count == 2 && !driver.commands.contains("crash R0"))
   }
 
-  @Test(arguments: ["c bksp c", "c left R v", "c left b v"])
+  @Test(arguments: ["c bksp c", "c left R v", "c left b v", "c b v", "c ? v"])
   func `Backspace that is held down in a search takes nothing back`(keys: String) throws {
     var driver = try ScreenDriver()
     driver.pressKeys(keys + " bksp bksp bksp")

@@ -13,7 +13,7 @@ import Testing
     ([.home, .wordRight, .deleteWordRight], "onex three"), ([.deleteWordLeft], "one two x"),
   ]
 
-  @Test(arguments: [":", "b", "?", "R", "S", "c U"])
+  @Test(arguments: [":", "b", "?", "R", "S", "c bksp"])
   func `the prompt and the searches take the same editing keys`(opening: String) throws {
     var start = try ScreenDriver()
     start.pressKeys(opening)

@@ -27,7 +27,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver()
-    #expect(driver.shows("O outcome") && driver.shows("→ step"))
+    #expect(driver.shows("space run") && driver.shows("→ step"))
     var pressCount = 0
     // Each press of the `]` key jumps to the next phase. The last press stops where the client
     // accepts the result.

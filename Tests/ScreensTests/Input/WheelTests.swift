@@ -122,10 +122,12 @@ import Testing
       .diagramsRegion
     #expect(diagramRegion.rows > 3)
     let selectedMessageID = driver.model.cursor.selectedMessageID
+    let firstStep = driver.model.history.step
     driver.turnWheel(.wheelDown, diagramRegion.origin)
     #expect(
       driver.model.cursor.selectedMessageID == selectedMessageID
-        && driver.model.notice?.text.contains("Ladder") == true)
+        && driver.model.history.step > firstStep
+    )
     // The wheel does nothing over the status line that describes the next event.
     driver.turnWheel(.wheelDown, bodyLayout.nextEvent.origin)
     #expect(

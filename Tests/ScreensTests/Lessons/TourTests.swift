@@ -7,52 +7,47 @@ import Testing
 
 @Suite struct `The guided tour for new users` {
   private func startTour() throws -> ScreenDriver {
-    var driver = try ScreenDriver()
+    var driver = try ScreenDriver("")
     driver.model.toggleTour()
     return driver
   }
 
-  @Test func `each of the tour's five steps is completed by following its instruction`() throws {
+  /// The keys of each step but the last, each followed by a run to its end.
+  private static let keys = ["space", "c", "space", "U"]
+
+  @Test func `each step is completed by following its instruction`() throws {
     var driver = try startTour()
-    for (keys, instruction) in [
-      ("", "1/5 Press b"), ("b", "1/5"), ("enter", "2/5 Press Z"), ("Z", "3/5 Press O"),
-      ("O", "4/5"), ("space space", "2/10"), ("y", "5/5 Press U"),
-    ] {
-      driver.pressKeys(keys)
-      #expect(driver.shows(instruction), "\(driver.text)")
+    let instructions = ["1/5 Press space", "2/5 Now break it", "3/5 Run a request", "4/5 Press U"]
+    for (key, instruction) in zip(Self.keys, instructions) {
+      driver.expect(instruction)
+      driver.pressKeys(key)
+      #expect(driver.model.isRunning == (key == "space"))
+      driver.runToEnd()
     }
-    driver.type("U")
-    #expect(driver.model.world.faultCount == 0)
-    #expect(driver.model.teachingAids.tour == nil)
-    #expect(driver.shows("end of the tour"))
+    driver.expect("5/5 Press Ctrl-R")
+    #expect(driver.model.world.faultCount == 0 && driver.commands.isEmpty)
+    #expect(driver.press(.control("r")) == .startOver && driver.model.teachingAids.tour == nil)
   }
 
-  @Test func `the Space key skips a tour step, and Backspace goes back`() throws {
+  @Test func `a user who is ahead of the tour skips its steps`() throws {
     var driver = try startTour()
-    driver.press(.character(" "), times: 2)
-    #expect(driver.shows("3/5") && driver.model.history.step == 1)
-    driver.press(.backspace)
-    #expect(driver.shows("2/5"))
-    driver.press(.backspace, times: 2)
-    #expect(driver.shows("1/5") && driver.shows("this is the first step of the tour"))
-    driver.press(.character(" "), times: 5)
-    #expect(driver.model.teachingAids.tour == nil)
+    driver.command("crash R0")
+    driver.expect("3/5")
+    driver.pressKeys("U")
+    driver.expect("5/5")
   }
 
-  @Test(arguments: ["c 3 c", "e", "d", "n", "down x", "b q u o enter", "space space space e"])
-  func `acting on the cluster leaves the tour, and Space then runs`(keys: String) throws {
+  @Test(arguments: ["c 3 c", "e", "d", "down x n", "b q u o enter"])
+  func `another fault leaves the tour`(keys: String) throws {
     var driver = try startTour()
     driver.pressKeys(keys + " space")
     #expect(driver.model.teachingAids.tour == nil && driver.model.isRunning)
   }
 
-  @Test(arguments: 0..<5)
-  func `the user can quit the tour at any point and restart it`(_ step: Int) throws {
+  @Test func `the user can leave the tour and restart it`() throws {
     var driver = try startTour()
-    driver.press(.character(" "), times: step)
-    #expect(driver.shows("\(step + 1)/5"))
     driver.press(.character("?"), .escape)
-    #expect(driver.model.teachingAids.tour != nil, "what lies over the page is closed first")
+    #expect(driver.model.teachingAids.tour != nil, "a window is closed first")
     driver.press(.escape)
     #expect(driver.model.teachingAids.tour == nil && !driver.shows("/5 "))
     driver.press(.function(2))
@@ -62,18 +57,15 @@ import Testing
   @Test(arguments: [(64, 20), (80, 24), (100, 28)])
   func `the tour's text is not truncated in terminals as small as 64x20`(
     _ columns: Int, _ rows: Int
-  )
-    throws
-  {
+  ) throws {
     var driver = try startTour()
-    for step in 0..<5 {
+    for key in Self.keys + [""] {
       let text = driver.render(columns, rows).text
       let tourText = text.split(separator: "\n").filter { $0.hasPrefix("▌") }
         .flatMap { $0.dropFirst().split(separator: " ") }.joined(separator: " ")
-      #expect(
-        tourText.hasSuffix("Esc leaves the tour."),
-        "step \(step + 1) at \(columns)x\(rows):\n\(text)")
-      driver.press(.character(" "))
+      #expect(tourText.hasSuffix("Esc leaves the tour."), "at \(columns)x\(rows):\n\(text)")
+      driver.pressKeys(key)
+      driver.runToEnd()
     }
   }
 

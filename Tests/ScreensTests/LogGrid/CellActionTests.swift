@@ -39,7 +39,7 @@ import Testing
   }
 
   @Test(arguments: [
-    (#"\ G \ G \"#, "no client is free to send a request for seq 3"),
+    (#"\ G \ G \"#, "Every client is waiting for a result"),
     (#"\ 1 x"#, "R1 needs R0's PRE-PREPARE for seq 1, which is held back"),
     (
       #"\ 1 c 2 x 3 g"#,
@@ -75,7 +75,7 @@ import Testing
     driver.pressKeys("G G G g % g g")
     #expect(driver.model.world.pbftReplica(ReplicaID(0))?.lowWatermark == .zero)
     driver.expect("O omits B at seq 2: the view starts from checkpoint 2.")
-    driver.pressKeys("U G")
+    driver.pressKeys("U U U G")
     driver.expect("Checkpoint 2 is stable at R0, R1 and R3.")
   }
 
@@ -85,7 +85,7 @@ import Testing
     driver.expect("R0, R1 and R2 have committed and executed A at seq 1; R3 cannot.")
   }
 
-  @Test(arguments: ["", "g g", "g g O", "Z", "Z g O", "O space space"])
+  @Test(arguments: ["", "g g U U", "g g O", "Z", "Z g O", "O space space"])
   func `U returns to the situation, and then takes back one move`(choice: String) throws {
     var driver = try ScreenDriver("")
     driver.pressKeys(#"\ 2 g g"#)
@@ -96,7 +96,7 @@ import Testing
     #expect(commands(driver) == situation)
     driver.pressKeys("% g down g")
     driver.expect("O lacks A")
-    driver.pressKeys("U U")
+    driver.pressKeys("U U U U")
     #expect(commands(driver) == Array(situation.prefix(2)))
   }
 
@@ -121,7 +121,7 @@ import Testing
     var driver = try ScreenDriver(settings)
     driver.pressKeys(#"\ 2 g g % g g g g"#)
     driver.expect("A keeps seq 1: R2 reported it as prepared", "from R1")
-    driver.pressKeys("U % " + withoutR2)
+    driver.pressKeys("O U % " + withoutR2)
     driver.expect("O lacks A", "again at seq 1.")
   }
 

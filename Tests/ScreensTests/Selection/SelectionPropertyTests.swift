@@ -20,7 +20,7 @@ import Testing
       for tab in Tab.allCases {
         var tabDriver = baseDriver
         tabDriver.model.start(on: tab)
-        tabDriver.press(.function(12))
+        tabDriver.dismissNotice()
         for selectionDriver in driversForEachSelection(from: tabDriver) {
           let context = Comment(
             rawValue:

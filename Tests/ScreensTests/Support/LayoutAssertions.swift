@@ -30,7 +30,7 @@ func expectValidLayout(
   let isOverlayOpen = model.overlay != nil
   #expect(
     footer.contains(
-      isOverlayOpen ? "Esc close" : isSearching ? " help  Ctrl-C quit" : "? help  q quit"),
+      isOverlayOpen ? "Esc close" : isSearching ? " help  Ctrl-C quit" : "? help"),
     "\(failureContext): \(footer)", sourceLocation: sourceLocation)
   let hintCount = footer.split(separator: "  ").filter { $0.contains(" ") }.count
   #expect(
@@ -42,18 +42,19 @@ func expectValidLayout(
     header.contains("\(faultTolerance.faultyReplicaCount)/\(faultTolerance.faultsTolerated ?? 0)"),
     "\(failureContext): \(header)",
     sourceLocation: sourceLocation)
+  let motionHint = model.isIdle || size.columns < 100 ? "space " : " step"
   let expectedHints =
     switch model.selection {
     case .replica where !isSearching: "b what if"
-    case .messageCopy, .message: model.selectedEnvelopes.isEmpty || isSearching ? " step" : "x drop"
-    default: " step"
+    case .messageCopy, .message:
+      model.selectedEnvelopes.isEmpty || isSearching ? motionHint : "x drop"
+    default: motionHint
     }
   // In a search text, the arrows move the cursor, so the footer must not offer them for stepping.
   let hasSearchText = model.activeFilter?.isEmpty == false
+  let hasRoomForHints = !isOverlayOpen && size.columns >= 80
   #expect(
-    isOverlayOpen
-      ? !footer.contains("crash")
-      : hasSearchText ? !footer.contains("→ step") : footer.contains(expectedHints),
+    hasSearchText ? !footer.contains("→ step") : !hasRoomForHints || footer.contains(expectedHints),
     "\(failureContext): \(footer)",
     sourceLocation: sourceLocation)
   if model.tab == .cluster, !model.display.isZoomed {

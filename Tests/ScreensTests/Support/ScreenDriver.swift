@@ -111,7 +111,13 @@ extension ScreenDriver {
       command(line)
       try #require(model.overlay == nil, "\(line): \(text)")
     }
+    dismissNotice()
+  }
+
+  /// Removes the notice, as any key does.
+  mutating func dismissNotice() {
     press(.function(12))
+    model.notice = nil
   }
 
   /// Returns the rows of the named part of the screen, at the current size.

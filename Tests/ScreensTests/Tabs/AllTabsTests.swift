@@ -14,7 +14,8 @@ import Testing
     throws
   {
     var driver = try ScreenshotState.changed.driver()
-    driver.press(.character(tab.shortcutKey), .function(12))
+    driver.press(.character(tab.shortcutKey))
+    driver.dismissNotice()
     #expect(driver.model.tab == tab)
     for (columns, rows) in Self.sizes {
       let screen = driver.render(columns, rows)
@@ -35,12 +36,13 @@ import Testing
     throws
   {
     var driver = try ScreenshotState.changing.driver()
-    driver.press(.character(tab.shortcutKey), .function(12))
+    driver.press(.character(tab.shortcutKey))
+    driver.dismissNotice()
     #expect(driver.model.tab == tab)
     let initialScreen = driver.render(100, 28)
     for theme in Themes.all {
       driver.command("theme \(theme.name)")
-      driver.press(.function(12))
+      driver.dismissNotice()
       #expect(driver.model.preferences.theme.name == theme.name)
       #expect(driver.render(100, 28) == initialScreen)
     }

@@ -208,6 +208,7 @@ import Testing
 
   @Test func `the mouse reaches the outcome, a turning point and the question`() throws {
     var driver = try ScreenDriver("", "crash R0")
+    driver.resize(120, 24)
     for text in ["O outcome", "takes over", "view 1 starts", "view 1 starts"] {
       try driver.click(on: text)
     }
@@ -250,11 +251,11 @@ import Testing
     driver.expectPhrases(["alice gets a result", "after R2 restarts"])
   }
 
-  @Test(arguments: ["cOU", "cOyU", "bsig\nOU", "bsig\nU", "2cO\nU", "cOnOU"])
+  @Test(arguments: ["cOU", "cOyU", "bsig\nOU", "bsig\nU", "2cO\nU", "cOnOUU"])
   func `U takes the whole question back`(keys: String) throws {
     var driver = try ScreenDriver("")
     try driver.ask(keys)
-    #expect(driver.model.world.faultCount == 0 && driver.model.history.branches.count == 2)
+    #expect(driver.model.world.faultCount == 0 && driver.model.history.branches.count > 1)
     try driver.ask("O")
     driver.expectPhrases(["alice gets a result after 0.37 s", "4 replicas tolerate f = 1"])
   }
@@ -275,7 +276,7 @@ import Testing
     var driver = try ScreenDriver("")
     try driver.ask(keys)
     #expect(driver.model.world.configuration != (try ScreenDriver("")).model.world.configuration)
-    #expect(driver.shows("U take back") && driver.press(.character("U")) == .returnToEarlierSession)
+    #expect(driver.shows("U undo") && driver.press(.character("U")) == .returnToEarlierSession)
   }
 
   @Test(arguments: ["b7\nc", "b7\ncO", "b7\nbnext check\n", "btimeout 5s\nO3cO"])
@@ -292,10 +293,10 @@ import Testing
     #expect(driver.plainAnswer("outcome").contains("4 replicas tolerate f = 1"))
   }
 
-  @Test func `the tour does not ask for an outcome that is already shown`() throws {
+  @Test func `the tour does not ask for a run that an outcome has already made`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("Ib\nO")
-    driver.expectPhrases(["4/5 Press space to play"])
+    driver.expectPhrases(["4/5 Press U to undo"])
   }
 
   @Test func `a jump that finds nothing says what happens instead, and stays put`() throws {

@@ -30,7 +30,7 @@ import Testing
     try driver.ask(":honest R0; honest R1\nO")
     #expect(driver.model.world.now > time && !driver.shows("Safe"))
     driver.expectPhrases(["The earlier fork remains"])
-    try driver.ask("U")
+    try driver.ask("UU")
     #expect(driver.model.world.violations.isEmpty && driver.model.world.faultCount == 0)
   }
 
@@ -83,7 +83,7 @@ import Testing
   func `in an exercise, only the student's commands are taken back`(keys: String) throws {
     var driver = try ScreenDriver.demo("demos/exercises/09-choose-a-restart.pbft")
     try driver.ask(keys)
-    driver.expectPhrases(["took back `restart R2`", "0 of 1 commands"])
+    driver.expectPhrases(["undid `restart R2`", "0 of 1 commands"])
     try driver.ask("U")
     #expect(driver.model.overlay == nil && driver.model.world.faultCount == 2)
     try driver.ask("3rO")

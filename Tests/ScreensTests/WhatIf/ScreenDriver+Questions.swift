@@ -24,6 +24,7 @@ extension ScreenDriver {
       var history = History(configuration)
       try history.perform(NewSession.firstRequest)
       model.open(history, nil)
+    case .moreClients(let configuration, _, _, _): model.open(History(configuration), nil)
     case .demo(let path, _): self = try Self.demo(path)
     }
     model.setUp(session, remark: "")

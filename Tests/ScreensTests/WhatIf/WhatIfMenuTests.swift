@@ -63,11 +63,11 @@ import Testing
     #expect(driver.shows("partial matches"))
   }
 
-  @Test func `it starts with about twenty entries, and groups that open`() throws {
+  @Test func `it starts with about two dozen entries, and groups that open`() throws {
     var driver = try ScreenDriver("")
     driver.press(.character("b"), .end)
     let closed = try #require(driver.menu?.items)
-    #expect(closed.count == 26 && closed.count { $0.prominence == .featured } == 20)
+    #expect(closed.count == 31 && closed.count { $0.prominence == .featured } == 23)
     driver.press(.enter, .pageDown)
     driver.expectPhrases(["the timeout does not double"])
     driver.press(.pageUp, .left)
@@ -152,7 +152,7 @@ import Testing
     for item in MenuCatalogue(.init(replica: driver.model.replica), in: driver.model).items
     where !item.isSpecialised {
       let plan = item.plan(in: driver.model)
-      guard plan.problem == nil, plan.effect == .none else { continue }
+      guard plan.problem == nil, item.actsOnCluster, plan.effect == .none else { continue }
       var model = driver.model
       model.ask(plan.question)
       #expect(model.overlay == nil && model.history.step > before, "\(item.title)")

@@ -1,6 +1,7 @@
 internal import Language
 internal import PBFT
 internal import Scenarios
+internal import Simulation
 
 /// The state of playback, stepping and scrubbing through the history.
 package struct Playback: Sendable {
@@ -10,6 +11,10 @@ package struct Playback: Sendable {
   let initialPosition: (branch: Int, step: Int)
   /// The direction of playback; nil while paused.
   package internal(set) var direction: PlaybackDirection?
+  /// Whether a menu has paused the run, which goes on when the menu closes.
+  var isSuspended: Bool = false
+  /// The bold line while the run goes forwards.
+  @CopyOnWrite var headline: RunHeadline?
   /// The animation that shows simulated time passing between two events.
   ///
   /// Pausing playback does not reset it.
@@ -23,7 +28,7 @@ package struct Playback: Sendable {
   /// The round that the user has just moved to, with the ID of its branch.
   var shownRound: (round: ShownRound, branchID: Int)?
   var undoLog: UndoLog = UndoLog()
-  /// Whether this session was opened for a question, and the program still holds the one before it.
+  /// Whether the program still holds the session that a question or a new start has replaced.
   var hasEarlierSession: Bool = false
   /// Whether the user has done more than move through the run since it was opened.
   package internal(set) var hasOwnWork: Bool = false

@@ -1,7 +1,7 @@
 package import PBFT
 
 /// The current tab, and the selections that all tabs share.
-package struct ScreenSelection: Sendable {
+package struct ScreenSelection: Equatable, Sendable {
   package internal(set) var tab: Tab = .cluster
   package internal(set) var focus: Focus = .replicas
   package internal(set) var replica: ReplicaID = ReplicaID(0)

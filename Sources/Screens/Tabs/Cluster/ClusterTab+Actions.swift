@@ -103,7 +103,7 @@ struct LogScrollPosition: Hashable {
   let step: Int
 }
 
-/// Mouse wheel handling, which scrolls a replica's log or moves through the in-flight messages.
+/// Mouse wheel handling, which scrolls the list under the pointer, and elsewhere steps in time.
 extension ClusterTab {
   mutating func handleWheel(by distance: Int, at position: Position, _ context: inout ActionContext)
     -> Bool
@@ -134,8 +134,7 @@ extension ClusterTab {
     {
       scrollLog(of: card.id, card.logRegion, by: distance, &context)
     } else {
-      context.showError(
-        "there are no events to scroll here; L shows the full history in the Ladder tab")
+      context.request(.action(.stepToSignificantEvent(distance)))
     }
     return true
   }

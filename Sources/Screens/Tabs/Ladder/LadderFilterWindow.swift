@@ -47,7 +47,7 @@ struct LadderFilterWindow: ListWindow {
     case .right: change(allOptions[selectedItemIndex], by: 1, &context)
     case .left: change(allOptions[selectedItemIndex], by: -1, &context)
     case .character("/"): context.request(.closeWindow)
-    default: return moveSelection(key, among: allOptions.count)
+    default: return moveSelection(key, among: allOptions.count, &context)
     }
     return true
   }
@@ -96,6 +96,9 @@ struct LadderFilterWindow: ListWindow {
       if let newValue {
         filter.view = newValue.value.map { View($0 % viewsPerEpoch, in: $0 / viewsPerEpoch) }
       }
+    }
+    if filter == self.filter, context.notice == nil {
+      context.showError("the filter already has this setting")
     }
     context.request(.action(.onTab(LadderAction.setFilter(filter))))
   }

@@ -19,7 +19,7 @@ struct AlterationWindow: ListWindow {
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let items: [AlterationMenuItem] = items(in: context.world)
     guard [.enter, .tab, .character(":")].contains(key) else {
-      return moveSelection(key, among: items.count)
+      return moveSelection(key, among: items.count, &context)
     }
     guard items.indices.contains(selectedItemIndex) else { return true }
     let command: Command = items[selectedItemIndex].command

@@ -200,6 +200,7 @@ extension MessageTab {
     let firstAvailableIndex =
       context.world.alterations(of: envelope).firstIndex { $0.unavailableReason == nil } ?? 0
     context.request(
-      .open(AlterationWindow(messageID: messageID, selectedItemIndex: firstAvailableIndex)), .pause)
+      .open(AlterationWindow(messageID: messageID, selectedItemIndex: firstAvailableIndex)),
+      .suspendRun)
   }
 }

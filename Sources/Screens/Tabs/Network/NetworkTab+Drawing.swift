@@ -152,7 +152,8 @@ struct NetworkDrawing: Drawing {
       ]
     if let pair = selectedLink {
       captionTexts = ["Link between \(pair.first) and \(pair.second)"]
-      shortcuts = [(.delay, "delay"), (.drop, "cut"), (.hold, "hold"), (.restart, "heal")]
+      // The footer has the link's keys, whose meaning depends on its faults.
+      shortcuts = []
     } else if let envelope = selectedMessage {
       captionTexts = [
         scene.description(envelope), "#\(envelope.id) from \(envelope.from) to \(envelope.to)",

@@ -108,16 +108,18 @@ struct SettingWindow: ListWindow {
     let isTyping: Bool = selectedItemIndex == lastLineIndex || key == .backspace
     if isTyping, !typedValue.isEmpty, typedValue.edit(with: key) { return true }
     switch key {
-    case .up: selectedItemIndex = max(selectedItemIndex - 1, 0)
-    case .down: selectedItemIndex = min(selectedItemIndex + 1, lastLineIndex)
-    case .pageUp, .home: selectedItemIndex = 0
-    case .pageDown, .end: selectedItemIndex = lastLineIndex
+    case .up, .down, .pageUp, .pageDown, .home, .end:
+      return moveSelection(key, among: lastLineIndex + 1, &context)
     case .enter:
       applySelectedValue(&context)
     case .backspace where acceptsTypedValue:
+      if selectedItemIndex == 0 { context.showError("nothing has been typed") }
       selectedItemIndex = 0
     case .character(let character) where isValueCharacter(character):
-      guard typedValue.text.count < SettingWindow.maxTypedLength else { return true }
+      guard typedValue.text.count < SettingWindow.maxTypedLength else {
+        context.showError("a value has at most \(SettingWindow.maxTypedLength) characters")
+        return true
+      }
       typedValue.insert(character)
       selectedItemIndex = lastLineIndex
     default: return false

@@ -16,7 +16,8 @@ import Testing
     _ state: ScreenshotState
   ) throws {
     var driver = try state.driver()
-    driver.press(.character("+"), .f12)
+    driver.press(.character("+"))
+    driver.dismissNotice()
     for (columns, rows) in Self.sizes.dropLast(2) {
       try expectGolden(
         driver.render(columns, rows), "big-\(state.rawValue)-\(columns)x\(rows)")
@@ -159,11 +160,6 @@ import Testing
     _ = driver.model.update(.mouse(MouseEvent(.left, at: position)))
     #expect(driver.model.replica == ReplicaID(2))
   }
-}
-
-extension Key {
-  /// An unbound key, pressed only to clear the previous notice.
-  fileprivate static let f12 = Key.function(12)
 }
 
 extension ScreenDriver {

@@ -11,7 +11,8 @@ import Testing
     throws
   {
     var driver = try ScreenshotState.changed.driver()
-    driver.press(.character("z"), .function(12))
+    driver.press(.character("z"))
+    driver.dismissNotice()
     #expect(driver.model.display.isZoomed)
     for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18), (300, 100)] {
       let text = driver.render(columns, rows).text
@@ -36,7 +37,8 @@ import Testing
   @Test
   func `zooming on the message list shows every message in flight`() throws {
     var driver = try ScreenshotState.changing.driver()
-    driver.press(.down, .character("w"), .character("z"), .function(12))
+    driver.press(.down, .character("w"), .character("z"))
+    driver.dismissNotice()
     let inFlight = driver.model.world.inFlight
     for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       var listedIDs: Set<Int> = []
@@ -69,10 +71,10 @@ import Testing
         && driver.model.display.isZoomed)
   }
 
-  @Test func `pressing z does not zoom while a pop-up window or list is open`() throws {
+  @Test func `z closes a window and zooms, but is text in a search`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("?"), .escape, .character("p"), .character("z"))
-    #expect(!driver.model.display.isZoomed && driver.shows("press Esc to close it"))
+    #expect(driver.model.display.isZoomed && driver.model.window == nil)
     driver.press(.escape, .character("S"), .character("z"))
     #expect(!driver.model.display.isZoomed && driver.model.activeFilter?.text == "z")
   }

@@ -224,10 +224,6 @@ import Testing
     #expect(driver.model.notice?.text == "no sequence number has been assigned above seq 2")
     driver.press(.enter)
     #expect(driver.model.ladderTabRows.filter.sequence == nil)
-    // Keys that the filter window does not handle do not reach the tab behind it.
-    let replica = driver.model.replica
-    driver.press(.character("2"))
-    #expect(driver.model.replica == replica)
   }
 
   @Test

@@ -83,7 +83,8 @@ import Testing
   {
     var driver = try ScreenshotState.request.driver()
     driver.command("crash R1")
-    driver.press(.stepBack, .character("R"), .character("U"))
+    driver.press(.stepBack, .character("R"))
+    driver.command("retract")
     #expect(driver.model.notice?.text.hasSuffix("(press T to list both)") == true)
   }
 

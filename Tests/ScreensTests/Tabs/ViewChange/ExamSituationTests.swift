@@ -169,7 +169,7 @@ import Testing
     var driver = try ScreenDriver("tentative=on")
     driver.pressKeys(#"\ 2 g g % g g"#)
     driver.expect("R2 must redo a tentative execution.")
-    driver.pressKeys("U % g down g")
+    driver.pressKeys("U down g")
     driver.expect("Its tentative execution is undone.")
   }
 }

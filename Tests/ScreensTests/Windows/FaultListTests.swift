@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Undoing a fault` {
+@Suite struct `Removing an earlier fault` {
   @Test func `after a rewind, pressing Delete continues the run without the upcoming crash`()
     throws
   {
@@ -37,8 +37,8 @@ import Testing
   {
     var driver = try ScreenDriver(
       settings, "crash R2", "run 300ms", "delay R1>* 20ms", "run 300ms", "restart R2", "run 300ms")
-    driver.pressKeys("U")
-    driver.expect("Take back a fault", "step 2 crash R2", "delay R1>* 20ms")
+    driver.pressKeys("bksp")
+    driver.expect("Remove a fault", "step 2 crash R2", "delay R1>* 20ms")
     #expect(!driver.shows("restart R2  "))
     driver.pressKeys("c r enter")
     driver.expect("took back `crash R2`; no longer applicable: restart R2")
@@ -60,7 +60,7 @@ import Testing
       commands[1].hasPrefix("cut ") && commands.last?.hasPrefix("drop each ") == true, "\(commands)"
     )
     #expect(driver.model.history.faults.map(\.commands.count) == [1, commands.count - 1])
-    driver.pressKeys("l l del enter")
+    driver.pressKeys("l l bksp enter")
     #expect(driver.commands == ["delay R3>* 500ms"])
   }
 
@@ -74,7 +74,7 @@ import Testing
   @Test func `undoing a fault that was just injected creates a new branch of the history`() throws {
     for initialCommand in ["step 3", "run 10s"] {
       var driver = try ScreenDriver("", initialCommand, "crash R1")
-      driver.pressKeys("del enter")
+      driver.pressKeys("bksp enter")
       #expect(
         !driver.model.world.isCrashed(ReplicaID(1)) && driver.model.history.branches.count == 2)
     }
@@ -101,13 +101,13 @@ import Testing
     let (step, now) = (driver.model.history.step, driver.model.world.now)
     driver.command("run 1s")
     driver.command("goto \(step)")
-    driver.pressKeys("del enter")
+    driver.pressKeys("bksp enter")
     #expect(driver.model.world.now == now && driver.model.history.step < driver.model.history.end)
   }
 
   @Test func `if there is no fault to undo, a message explains what can be undone`() throws {
     var driver = try ScreenDriver("", "step 3")
-    driver.pressKeys("del")
+    driver.pressKeys("bksp")
     driver.expect("there is no fault to take back on this branch")
     driver.pressKeys("c")
     driver.command("retract 3")

@@ -2,18 +2,18 @@ internal import Cells
 internal import Language
 internal import Search
 
-/// The window in which the user picks an injected fault to undo.
+/// The window in which the user picks an earlier fault to remove.
 ///
 /// It lists the faults of the current history branch, newest first. Typing filters the list and
 /// ranks the matches.
-struct UndoFaultWindow: ListWindow {
+struct FaultListWindow: ListWindow {
   let faults: [InjectedFault]
   /// The index of the selected fault in `matchingFaults`.
   var selectedItemIndex: Int = 0
   var filter: SearchFilter = SearchFilter()
   /// Whether the user has typed.
   ///
-  /// If so, one Backspace too many must not take a fault back.
+  /// If so, one Backspace too many must not remove a fault.
   var hasSearched: Bool = false
 
   /// The search text that the user has typed; never nil, because this window is always searchable.
@@ -30,21 +30,19 @@ struct UndoFaultWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    if moveSelection(key, among: matchingFaults.count) { return true }
-    if key == .backspace, hasSearched { return true }
-    guard
-      key == .enter || key == .backspace
-        || context.scene.keys.action(for: key) == .replayWithoutCommand
-    else {
-      return false
-    }
-    if matchingFaults.indices.contains(selectedItemIndex) {
+    if moveSelection(key, among: matchingFaults.count, &context) { return true }
+    guard key == .enter || key == .backspace else { return false }
+    if key == .backspace, hasSearched {
+      context.showError("the search is empty")
+    } else if matchingFaults.indices.contains(selectedItemIndex) {
       context.request(.search(.replayWithoutCommand(step: matchingFaults[selectedItemIndex].step)))
+    } else {
+      context.showError("nothing matches the search")
     }
     return true
   }
 
-  /// Returns the window's contents: the list of faults, and the command that undoes the selected
+  /// Returns the window's contents: the list of faults, and the command that removes the selected
   /// one.
   func listContent(in scene: Scene) -> ListContent {
     let matchingFaults: [InjectedFault] = matchingFaults
@@ -65,7 +63,7 @@ struct UndoFaultWindow: ListWindow {
         ],
       ] : [[Span(filter.noMatchMessage)]]
     return ListContent(
-      title: "Take back a fault" + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs)),
+      title: "Remove a fault" + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs)),
       lines: matchingFaults.enumerated().map {
         ListContent.Line(
           spans: [
@@ -74,7 +72,18 @@ struct UndoFaultWindow: ListWindow {
           ],
           itemIndex: $0)
       }, selectedIndex: selectedItemIndex, detail: detail,
-      keyHints: "type to search  Enter: take back  Esc: close",
+      keyHints: "type to search  Enter: remove  Esc: close",
       maxDetailRows: 3)
+  }
+}
+
+extension Model {
+  mutating func listFaults() {
+    guard !faultsToTakeBack.isEmpty else { return showError(noFaultToTakeBackReason) }
+    guard !display.isPlainMode else {
+      return showError("`faults` lists them, and `retract` removes one")
+    }
+    window = FaultListWindow(faults: faultsToTakeBack.reversed())
+    suspendRun()
   }
 }

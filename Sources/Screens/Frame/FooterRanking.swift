@@ -1,0 +1,93 @@
+internal import PBFT
+internal import Simulation
+
+/// Decides which keys get the footer's room, and where they stand.
+struct FooterRanking {
+  /// The kinds of key that the footer tells apart.
+  private enum Kind {
+    case run, step, traffic
+    /// A key for the selected message, link or cell of the logs.
+    case selection
+    /// A key of the current tab.
+    case tab
+    case crash
+    /// A key that delays a node or makes it equivocate.
+    case otherFault
+    case menu, outcome, round, why, undo, startOver, other
+  }
+
+  private static let fromLeftToRight: [Kind] = [
+    .run, .step, .round, .traffic, .selection, .crash, .otherFault, .tab, .menu, .outcome, .why,
+    .undo, .startOver, .other,
+  ]
+
+  private let isNodeSelected: Bool
+  private let isInMessageList: Bool
+  /// The kinds, most important first.
+  private let importance: [Kind]
+
+  init(_ model: Model, selection: SelectedItem) {
+    isNodeSelected = selection.isNode
+    isInMessageList = model.cursor.focus == .messages
+    let isLive: Bool = model.isRunning || model.isIdle
+    let motion: Kind = isLive ? .traffic : .step
+    let essentials: [Kind] =
+      if model.window is OutcomeWindow {
+        [.why, .undo, .startOver, .menu, .crash]
+      } else if model.tab == .cluster {
+        [.selection, .undo, .startOver, .crash, .menu, motion, .otherFault]
+      } else {
+        [.selection, .undo, .tab, motion, .menu, .crash, .startOver, .otherFault]
+      }
+    let rest: [Kind] = [.step, .outcome, .round, .why, .otherFault]
+    // An open window hides the tab, and the keys that are left over would only distract from it.
+    importance = [.run] + essentials + rest + (model.window == nil ? [.tab, .other] : [])
+  }
+
+  /// Returns whether an action is one of the three faults that the footer offers for a node.
+  static func breaksNode(_ action: Action) -> Bool {
+    [.crash, .delay, .equivocate].contains(action)
+  }
+
+  /// Returns the bindings that may be shown, most important first.
+  func sorted(_ bindings: [KeyBinding]) -> [KeyBinding] {
+    importance.uniqued().flatMap { wanted in
+      bindings.filter { kind(of: $0) == wanted }.sorted { priority(of: $0) < priority(of: $1) }
+    }
+  }
+
+  /// Returns a number that orders the hints from left to right.
+  func place(of binding: KeyBinding) -> Int {
+    Self.fromLeftToRight.prefix { $0 != kind(of: binding) }.count
+  }
+
+  private func priority(of binding: KeyBinding) -> Int {
+    // On a selection, the keys that act come before the menu that lists them.
+    if kind(of: binding) == .selection {
+      return [.actionsMenu, .dropAllCopies].contains(binding.action) ? 1 : 0
+    }
+    return binding.footerPriority ?? .max
+  }
+
+  private func kind(of binding: KeyBinding) -> Kind {
+    switch binding.action {
+    case .continueOrPause, .runOrPause: .run
+    case .stepToSignificantEvent(1): .step
+    case .toggleLoad: .traffic
+    case .faultMenu: .menu
+    case .outcome: .outcome
+    case .next(.round): .round
+    case .explainProgress: .why
+    case .undo: .undo
+    case .startOver: .startOver
+    case .endView: .selection
+    case .actionsMenu where !isNodeSelected: .selection
+    case let action where action.needsSelection && (action.actsOnMessage || !isNodeSelected):
+      .selection
+    case .crash: .crash
+    case .delay, .equivocate: .otherFault
+    case .down where isInMessageList: .tab
+    default: binding.group.tab == nil ? .other : .tab
+    }
+  }
+}

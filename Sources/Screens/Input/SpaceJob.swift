@@ -1,0 +1,79 @@
+internal import Evidence
+internal import Scenarios
+internal import Simulation
+
+/// What Space does now.
+///
+/// The key, the footer and a click on the header all take it from `Model.spaceJob`.
+enum SpaceJob: Sendable {
+  case run, pause
+  /// Sends a request, because the cluster is idle, and runs.
+  case requestAndRun
+  /// Plays the commands of a file that has no stops.
+  case playFile
+  case nextStopOfLesson
+  /// Returns to the question of the open outcome.
+  case playAnswer
+  case nextStopOfAnswer
+  case nextExercise
+
+  var footerLabel: String {
+    switch self {
+    case .run: "run"
+    case .pause: "pause"
+    case .requestAndRun: "send"
+    case .playFile, .playAnswer: "play"
+    case .nextStopOfLesson, .nextStopOfAnswer, .nextExercise: "next"
+    }
+  }
+}
+
+extension Model {
+  /// Nil if nothing is left to run in a task, which gets no request that the user has not sent.
+  var spaceJob: SpaceJob? {
+    if !isRunning, offersAnswer { return .playAnswer }
+    if !isRunning, teachingAids.answer?.neighbour(1, of: history.step) != nil {
+      return .nextStopOfAnswer
+    }
+    if hasSolvedTask { return .nextExercise }
+    if let lesson, lessonKeepsSpace { return lesson.isTaught ? .nextStopOfLesson : .playFile }
+    if isRunning { return .pause }
+    guard isIdle else { return .run }
+    guard lesson?.taskStopIndex != nil || limitedAssignment != nil else { return .requestAndRun }
+    return world.nextEvent == nil ? nil : .run
+  }
+
+  /// Plain mode does not run by itself, so there a lesson keeps Space even after its last stop.
+  private var lessonKeepsSpace: Bool {
+    display.isPlainMode || !isSolvingExercise && !isPastLastStop
+  }
+
+  /// Whether nothing of interest will happen unless the user acts.
+  var isIdle: Bool {
+    guard history.step == history.end, world.loadInterval == nil else { return false }
+    return world.nextEvent == nil || world.isAtRest
+  }
+
+  mutating func performSpaceJob() -> UpdateEffect {
+    guard let job = spaceJob else {
+      showError("nothing more will happen until you act")
+      return .none
+    }
+    if job != .playAnswer, job != .nextStopOfAnswer { leaveAnswer() }
+    switch job {
+    case .run: isRunning = true
+    case .pause: isRunning = false
+    case .requestAndRun:
+      sendAutomaticRequest()
+      guard notice?.isError != true else { break }
+      notice = nil
+      runOrPause()
+    case .playFile, .nextStopOfLesson: goToNextStop()
+    case .playAnswer, .nextStopOfAnswer: moveThroughAnswer(1)
+    case .nextExercise:
+      if let exercise = nextExercise { return .open(exercise.path) }
+      showExercises()
+    }
+    return .none
+  }
+}

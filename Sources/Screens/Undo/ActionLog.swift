@@ -1,0 +1,133 @@
+internal import PBFT
+internal import Simulation
+
+/// A step of a branch, which stays valid when other branches are deleted.
+struct HistoryPosition: Hashable, Sendable {
+  let branchID: Int
+  let step: Int
+}
+
+extension History {
+  var position: HistoryPosition { HistoryPosition(branchID: branches[branch].id, step: step) }
+
+  func index(ofBranchAt position: HistoryPosition) -> Int? {
+    branches.firstIndex { $0.id == position.branchID }
+  }
+
+  /// Returns a step of the current branch, as a position on the branch that stores it.
+  func storedPosition(ofStep step: Int) -> HistoryPosition {
+    HistoryPosition(branchID: branches[indexOfBranch(storing: step)].id, step: step)
+  }
+}
+
+/// What undo and redo restore.
+struct UndoableState: Sendable {
+  let position: HistoryPosition
+  let cursor: ScreenSelection
+  /// The state of the current tab, if it holds a selection that commands act on.
+  let tabState: (any TabDefinition)?
+  let isZoomed: Bool
+}
+
+/// The user's actions since the session was opened, and the undos that can still be reversed.
+///
+/// An action is everything that one key, menu entry or line has done to the simulation.
+struct ActionLog: Sendable {
+  /// What the input that is being handled has done so far.
+  enum Activity: Equatable, Sendable {
+    /// The name is that of a command which builds a branch, such as `retract`.
+    case action(name: String?)
+    case automaticRequest, undo
+  }
+
+  struct Entry: Sendable {
+    let before: UndoableState
+    /// The replica that was selected before the user chose this action's target.
+    let replicaBeforeSelecting: ReplicaID
+    /// The first step that differs from the run without the action.
+    let firstStep: HistoryPosition
+    let lastStep: Int
+    let activity: Activity
+  }
+
+  /// An undo that `redo` can reverse, as long as the history stays at `position`.
+  struct Undo: Sendable {
+    let position: HistoryPosition
+    /// Nil if the undo has left another session.
+    let undoneState: UndoableState?
+    /// The name of the branch that the undo has made, if any.
+    let newBranchName: String?
+  }
+
+  private static let maxEntries: Int = 1_000
+
+  private(set) var entries: [Entry] = []
+  var undos: [Undo] = []
+  var stateBeforeInput: UndoableState?
+  var activity: Activity?
+  /// The number of branches before the undo that is under way.
+  var branchCountBeforeUndo: Int = 0
+  /// The replica that was selected after the latest action, undo or stop of a lesson.
+  var replicaBeforeSelecting: ReplicaID = ReplicaID(0)
+
+  /// Records what has happened since `stateBeforeInput`.
+  mutating func addEntry(for activity: Activity, in history: History) {
+    guard let before = stateBeforeInput, let branch = history.index(ofBranchAt: before.position)
+    else { return }
+    let start: Int = min(before.position.step, history.lastCommonStep(branch, history.branch))
+    guard start < history.step else { return }
+    if entries.count == Self.maxEntries { entries.removeFirst() }
+    entries.append(
+      Entry(
+        before: before, replicaBeforeSelecting: replicaBeforeSelecting,
+        firstStep: history.storedPosition(ofStep: start + 1), lastStep: history.step,
+        activity: activity))
+  }
+
+  /// Returns the last entry that has contributed to the current branch up to a step.
+  func lastEntry(upTo step: Int, in history: History) -> Entry? {
+    entries.last { $0.firstStep.step <= step && $0.isOnCurrentBranch(of: history) }
+  }
+
+  /// Returns the entry whose first step on the current branch follows `step`.
+  func entry(startingAfter step: Int, in history: History) -> Entry? {
+    entries.last { $0.firstStep.step == step + 1 && $0.isOnCurrentBranch(of: history) }
+  }
+}
+
+extension ActionLog.Entry {
+  fileprivate func isOnCurrentBranch(of history: History) -> Bool {
+    firstStep.step <= history.end && history.storedPosition(ofStep: firstStep.step) == firstStep
+  }
+}
+
+extension Model {
+  var undoableState: UndoableState {
+    // These tabs hold indices of branches or large caches, and keep their selection themselves.
+    let keepsOwnState: Bool = [.timeline, .compare, .ladder].contains(tab)
+    return UndoableState(
+      position: history.position, cursor: cursor, tabState: keepsOwnState ? nil : tabs[tab],
+      isZoomed: display.isZoomed)
+  }
+
+  mutating func noteStateBeforeInput() {
+    if !isWorking { actionLog.stateBeforeInput = undoableState }
+  }
+
+  /// Notes that the current input has changed the simulation.
+  mutating func noteUserAction(named name: String? = nil) {
+    actionLog.activity = .action(name: name)
+    playback.hasOwnWork = true
+  }
+
+  /// Records the action or the undo that has just finished, and forgets undos that the user has left.
+  mutating func refreshActionLog() {
+    guard !isWorking else { return }
+    if let activity = actionLog.activity.take() {
+      if activity == .undo { finishUndo() } else { actionLog.addEntry(for: activity, in: history) }
+      actionLog.replicaBeforeSelecting = replica
+    }
+    actionLog.stateBeforeInput = nil
+    if let undo = actionLog.undos.last, undo.position != history.position { actionLog.undos = [] }
+  }
+}

@@ -1,0 +1,80 @@
+import Cells
+import Language
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+@testable import pbftscope
+
+/// The program's event loop at 80x24, without a terminal or a journal; a copy is independent.
+struct HeadlessProgram {
+  static let size = Size(columns: 80, rows: 24)
+
+  @CopyOnWrite private var storage: Storage
+
+  private struct Storage: @unchecked Sendable { var loop: EventLoop }
+
+  var model: Model {
+    get { storage.loop.model }
+    set { storage.loop.model = newValue }
+  }
+
+  init(world settings: String = "") throws {
+    let configuration = try Configuration(
+      parsing: "scheme=ideal " + settings, base: Configuration())
+    let run = try SessionFile.makeInitialRun(configuration, History.defaultLimit)
+    var loop = EventLoop(
+      Model(history: run.history), on: run.scenario, journal: nil, maxSteps: History.defaultLimit)
+    loop.firstConfiguration = configuration
+    loop.loadDemoList()
+    loop.model.preferences.showsAnimations = false
+    _ = loop.model.update(.resize(Self.size))
+    storage = Storage(loop: loop)
+  }
+
+  @discardableResult
+  mutating func press(_ key: Key) -> UpdateEffect {
+    let effect = storage.loop.model.update(.key(key))
+    if effect != .screenshot { storage.loop.perform(effect) }
+    return effect
+  }
+
+  /// Types one key for each character, with a line feed for Enter, ␛ for Esc and ® for Ctrl-R.
+  mutating func type(_ keys: String) {
+    let named: [Character: Key] = ["\n": .enter, "␛": .escape, "®": .control("r")]
+    for character in keys { press(named[character] ?? .character(character)) }
+  }
+
+  mutating func tick(_ count: Int) {
+    for _ in 0..<count where model.isRunning { _ = storage.loop.model.update(.tick) }
+  }
+
+  /// Enters lines in plain mode, and returns what the last one prints.
+  mutating func enter(_ lines: String...) -> String {
+    var output: [String] = []
+    for line in lines {
+      output = []
+      let effect = storage.loop.model.handleLine(line) { output.append($0) }
+      storage.loop.model.finishSearch(clock: { .seconds(0) }, output: { output.append($0) })
+      storage.loop.perform(effect)
+      storage.loop.model.printNotice { output.append($0) }
+    }
+    return output.joined(separator: "\n")
+  }
+
+  var screen: CellBuffer { draw(model, Self.size) }
+  var footer: String { String(screen.text.split(separator: "\n").last ?? "") }
+
+  /// The commands that led to the current step.
+  var commands: [String] {
+    model.history.recordedCommands(upTo: model.history.step).map(\.command.text)
+  }
+
+  /// The screen without the notice that a new start adds.
+  var screenOfNewSession: CellBuffer {
+    var copy = model
+    copy.notice = nil
+    return draw(copy, Self.size)
+  }
+}
