@@ -31,7 +31,7 @@ import Testing
     program.type(Self.starts[Int(seed) % Self.starts.count])
     var keys: [Key] = []
     var undoneCount = 0
-    while keys.count < 40 || undoneCount == 0 && keys.count < 200 {
+    while keys.count < 40 || undoneCount == 0 && keys.count < 600 {
       let isTyping = program.model.isPromptOpen || program.model.activeFilter != nil
       let choices =
         isTyping && random.next() % 3 == 0

@@ -99,15 +99,16 @@ struct HeaderDrawing: Drawing {
       : sizeLabelCandidates.map { [$0] + essentialItems + [playbackLabel] }
         + sizeLabelCandidates.map { [$0] + essentialItems }
         + [[sizeLabelCandidates[sizeLabelCandidates.count - 1], shortView]]
+    // The logs also mark the primary, but nothing else says in which direction the run goes.
+    let candidatesOfRun: [[Span]] =
+      scene.isRunning ? [[view, time, playbackLabel], [shortView, playbackLabel]] : []
     let candidates: [[Span]] =
       [
         [item("PBFTScope"), sizeLabelCandidates[0]] + essentialItems + [playbackLabel],
         [sizeLabelCandidates[0]] + essentialItems + [playbackLabel],
       ]
-      + candidatesWithClusterSize + [
-        essentialItems + [playbackLabel], essentialItems,
-        [view, primary], [shortView, time], [shortView],
-      ]
+      + candidatesWithClusterSize + [essentialItems + [playbackLabel]] + candidatesOfRun
+      + [essentialItems, [view, primary], [shortView, time], [shortView]]
     let fittingItems = candidates.first { $0.reduce(0) { $0 + $1.columns + 2 } <= availableWidth }
     return fittingItems ?? candidates[candidates.count - 1]
   }

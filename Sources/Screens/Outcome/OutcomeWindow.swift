@@ -86,6 +86,7 @@ struct OutcomeWindow: ScrollingWindow {
     case .left:
       context.request(
         .closeWindow, .historyCommand(.goTo(step: shown.questionStep, branch: nil)))
+    case .character("O") where !showsEvidence: context.showError("this is the outcome already")
     case .home: return false
     case .pageUp where !showsEvidence, .pageDown where !showsEvidence: return false
     default: return scroll(with: key, &context)

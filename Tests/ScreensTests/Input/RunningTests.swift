@@ -101,6 +101,12 @@ import Testing
       "\(lines)")
   }
 
+  @Test func `the header says that the cluster runs, also beside a link fault`() throws {
+    var driver = try ScreenDriver("", "delay R0<>R1 500ms")
+    driver.pressKeys("space")
+    driver.expect("running x1", "link R0<>R1 +500ms")
+  }
+
   @Test(arguments: ["space", "O"]) func `a file without stops is played, and is no lesson`(
     key: String
   )

@@ -45,7 +45,7 @@ func expectValidLayout(
   let motionHint = model.isIdle || size.columns < 100 ? "space " : " step"
   let expectedHints =
     switch model.selection {
-    case .replica where !isSearching: "b what if"
+    case .replica where !isSearching && model.tab != .viewChange: "b what if"
     case .messageCopy, .message:
       model.selectedEnvelopes.isEmpty || isSearching ? motionHint : "x drop"
     default: motionHint
