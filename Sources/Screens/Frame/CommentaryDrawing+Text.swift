@@ -95,7 +95,7 @@ extension CommentaryDrawing {
 
   private var isShowingError: Bool { !display.isPlainMode && notice?.isError == true }
 
-  private var firstHint: NextStepHint { scene.lesson?.isTaught == false ? .playFile : .begin }
+  private var firstHint: NextStepHint { scene.hasPlainFile ? .playFile : .begin }
 
   private var idleHint: NextStepHint {
     scene.lesson?.isOver == false ? .nextLessonStop : .requestOrCommand

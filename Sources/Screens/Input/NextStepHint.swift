@@ -86,7 +86,7 @@ extension SharedState {
     {
       return "type :questions"
     }
-    if hint == .nextLessonStop, lesson?.isTaught == false { return self.hint(.playFile) }
+    if hint == .nextLessonStop, hasPlainFile { return self.hint(.playFile) }
     return display.isPlainMode ? hint.plainModeText : hint.fullScreenText
   }
 }

@@ -44,6 +44,12 @@ extension SharedState {
     return isBeforeLessonStop ? nil : command
   }
 
+  /// Whether the open file is only a list of commands, without stops or text.
+  var hasPlainFile: Bool {
+    guard let lesson else { return false }
+    return !lesson.isTaught
+  }
+
   /// Whether the steps that come next are a lesson's own.
   var isBeforeLessonStop: Bool {
     lesson?.reachedStops.contains { $0.step > history.step && $0.isOnCurrentBranch(of: history) }

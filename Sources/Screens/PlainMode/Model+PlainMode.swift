@@ -131,7 +131,7 @@ extension Model {
   /// Prints the introductory lines that precede the first input.
   package func printGreeting(_ output: (String) -> Void) {
     if let title = lesson?.scenario.title { output(title.escapingControlCharacters) }
-    if lesson?.isTaught == false {
+    if hasPlainFile {
       output(NextStepHint.playFile.plainModeText)
     } else if let lesson {
       output(

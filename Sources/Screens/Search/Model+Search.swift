@@ -17,7 +17,7 @@ extension Model {
   mutating func beginSearch(
     _ command: SearchCommand, playsAnswer: Bool = false, ignoresLaterCommands: Bool = false
   ) {
-    if command == .outcome, lesson?.isTaught == false, lesson?.isOver == false, history.end == 0 {
+    if command == .outcome, hasPlainFile, lesson?.isOver == false, history.end == 0 {
       lesson?.awaitsOutcome = true
       return goToNextStop()
     }
