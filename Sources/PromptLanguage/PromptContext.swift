@@ -66,6 +66,8 @@ package struct PromptContext: Sendable {
       names(primary == nil || unusedBackups.count < 2 ? [] : unusedBackups.suffix(2))
     case "successor": names(world.map { [$0.nextPrimary] } ?? [])
     case "clients": vocabulary.clients.filter { !$0.isAdministrator }.map(\.description)
+    case "proposal": world.map { [$0.settings.protocol.proposalKind.rawValue] } ?? []
+    case "votes": voteKinds.map(\.rawValue)
     case "running": names(runningMembers)
     case "crashed": names(vocabulary.replicas.filter { world?.isCrashed($0) == true })
     case "byzantine": names(vocabulary.replicas.filter { world?.firstActiveFault(of: $0) != nil })
@@ -124,6 +126,12 @@ package struct PromptContext: Sendable {
   private var backups: [ReplicaID] {
     let primary: ReplicaID? = primary
     return runningMembers.filter { $0 != primary }
+  }
+
+  /// PREPARE is a vote only in PBFT.
+  private var voteKinds: [Message.Kind] {
+    guard let name = world?.settings.protocol else { return [] }
+    return name == .pbft ? [.prepare, .commit] : [name.commitVoteKind]
   }
 
   private var unusedBackups: [ReplicaID] {

@@ -103,7 +103,9 @@ package struct FaultDescription: Sendable {
   private static func joiningTargets(of lines: [String]) -> [String] {
     lines.reduce(into: []) { joined, line in
       let parts: [Substring] = line.split(separator: " to ")
-      if parts.count == 2, joined.last?.hasPrefix(parts[0] + " to ") == true {
+      let previous: String = joined.last ?? ""
+      let differsOnlyInTarget: Bool = parts.count == 2 && previous.hasPrefix(parts[0] + " to ")
+      if differsOnlyInTarget {
         joined[joined.count - 1] += "," + parts[1]
       } else {
         joined.append(line)

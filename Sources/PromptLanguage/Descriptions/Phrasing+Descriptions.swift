@@ -59,7 +59,7 @@ extension Phrasing {
       "silence $1",
     "WHOS \(not) \(send) [any|all] [messages|anything]": "silence $1",
     "WHOS sends|send|does|says nothing [at-all]": "silence $1",
-    "WHOS \(not) vote|votes|voting": "misbehave $1 withhold PREPARE",
+    "WHOS \(not) vote|votes|voting": "misbehave $1 withhold $votes",
     "WHOS \(not) says|say anything|word": "silence $1",
     "WHOS dark": "silence $1",
     "WHO restarts|reboots|recovers|comes-back [with|and] empty|wiped|no|without disk|state|log|memory":
@@ -126,7 +126,7 @@ extension Phrasing {
       "misbehave $1 censor $2",
     "WHO ignores|censors [all] request|requests from CLIENT": "misbehave $1 censor $2",
     "WHO \(not) order|orders|propose|proposes CLIENT s request|requests": "misbehave $1 censor $2",
-    "WHO \(not) proposing|propose|proposes [anything]": "misbehave $1 withhold PRE-PREPARE",
+    "WHO \(not) proposing|propose|proposes [anything]": "misbehave $1 withhold $proposal",
     "WHOS \(not) \(send) TYPE": "misbehave $1 withhold $2",
     "WHOS \(not) \(send) TYPE to SENDERS": "misbehave $1 withhold $2 to $3",
     "WHOS withholds|withhold|withholding|sends-no TYPE": "misbehave $1 withhold $2",

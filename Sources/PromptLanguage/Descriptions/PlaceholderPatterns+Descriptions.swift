@@ -52,8 +52,8 @@ extension PlaceholderPatterns {
     "TYPE": [
       "[all|every|each|any|first|single] [s] KINDS|KIND [\(message)|vote|votes]": "$1",
       "[all|every|each|any] response|responses|answers": "REPLY",
-      "[all|every|each|any] proposal|proposals": "PRE-PREPARE",
-      "[all|any] votes": "PREPARE;COMMIT",
+      "[all|every|each|any] proposal|proposals": "$proposal",
+      "[all|any] votes": "$votes",
     ],
     "TYPES": [
       "TYPE": "$1",

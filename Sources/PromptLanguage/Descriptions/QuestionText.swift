@@ -31,23 +31,7 @@ package struct QuestionText: Hashable, Sendable {
   private static let numbers: [String] = [
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
   ]
-  /// The words with which a question about the result begins, as in "does alice get a reply if".
-  private static let interrogatives: Set<String> = [
-    "what", "how", "can", "could", "does", "do", "is", "are", "will", "would", "show", "why",
-    "who", "should",
-  ]
   private static let pronouns: Set<String> = ["it", "him", "her", "them"]
-  /// A question about the result is skipped only if no word in it begins like one of these.
-  private static let faultStems: [String] = [
-    "crashed", "crashing", "dead", "down", "offline", "slow", "silent", "lying", "liar", "lossy",
-    "byzantine", "malicious", "faulty", "evil", "equivocat", "partition", "isolated",
-  ]
-  /// The words that introduce a supposition, longest first.
-  private static let openings: [[String]] = [
-    "show me", "let us say", "let us have", "let us", "what about", "how about", "suppose that",
-    "suppose", "assume that", "assume", "imagine", "say", "simulate", "let", "if", "when", "with",
-    "while", "during", "i want to see", "i'd like to see", "i would like to see",
-  ].map { $0.split(separator: " ").map(String.init) }
   private static let wordsForSequence: Set<String> = [
     "then", "later", "afterwards", "subsequently",
   ]
@@ -64,7 +48,7 @@ package struct QuestionText: Hashable, Sendable {
       $0.split(separator: " ").map(String.init)
     }
     let suppositions: [[String]] = sentences.enumerated().compactMap { index, sentence in
-      Self.supposition(in: sentence, isFirst: index == 0)
+      Supposition.words(in: sentence, isFirst: index == 0)
     }
     words = Self.writingNumbersInDigits(Array(suppositions.joined(separator: [","])))
   }
@@ -73,69 +57,6 @@ package struct QuestionText: Hashable, Sendable {
 
   /// Whether the text refers to something that it does not name.
   package var hasPronoun: Bool { !Self.pronouns.isDisjoint(with: words) }
-
-  /// Returns a sentence without its opening and without any question about the result.
-  private static func supposition(in sentence: [String], isFirst: Bool) -> [String]? {
-    let question: ArraySlice<String> = withoutOpening(sentence[...]).drop {
-      ["then", "so", "and"].contains($0)
-    }
-    let asksForResult: Bool = question.first.map(interrogatives.contains) == true
-    let words: [String]
-    if let start = sentence.firstRange(of: ["what", "if"]) {
-      let before: [String] = withoutOpening(sentence[..<start.lowerBound])
-      words = (namesFault(before) ? before : []) + sentence[start.upperBound...]
-    } else if asksForResult, let condition = conditionStart(in: question) {
-      words = describingFaults(after: question[..<condition], in: question[condition...])
-    } else if asksForResult, let means = meansAskedAbout(in: question) {
-      words = means
-    } else if asksForResult, !isFirst, !namesFault(Array(question)) {
-      return nil
-    } else {
-      words = withoutOpening(sentence[...])
-    }
-    let resultQuestion: Int? = words.indices.first { words[$0] == "," && asks(words[($0 + 1)...]) }
-    return Array(words[..<(resultQuestion ?? words.endIndex)])
-  }
-
-  /// Returns whether the words only ask what comes of the faults, as "then what" does.
-  private static func asks(_ words: ArraySlice<String>) -> Bool {
-    let question: ArraySlice<String> = words.drop { $0 == "then" }
-    let continuesSentence: Bool = question.dropLast().contains(",")
-    return question.first.map(interrogatives.contains) == true && !continuesSentence
-      && !namesFault(Array(question))
-  }
-
-  private static func conditionStart(in question: ArraySlice<String>) -> Int? {
-    question.firstIndex { ["if", "when"].contains($0) } ?? question.firstIndex(of: "with")
-  }
-
-  /// In "can bob be fooled if R1 lies to him", the pronoun means the subject of the question.
-  private static func describingFaults(
-    after question: ArraySlice<String>, in condition: ArraySlice<String>
-  ) -> [String] {
-    guard !namesFault(Array(question)) else { return Array(question + condition) }
-    let subject: String? = question.dropFirst().first
-    return withoutOpening(condition).map { ["him", "her"].contains($0) ? subject ?? $0 : $0 }
-  }
-
-  /// Returns "R3 lying" for "can R3 fool alice by lying".
-  private static func meansAskedAbout(in question: ArraySlice<String>) -> [String]? {
-    let rest: ArraySlice<String> = question.dropFirst().drop { ["the", "a"].contains($0) }
-    guard let subject = rest.first, let preposition = rest.firstIndex(of: "by") else { return nil }
-    let means: ArraySlice<String> = rest[(preposition + 1)...]
-    guard means.first?.hasSuffix("ing") == true, !namesFault(Array(rest[..<preposition])) else {
-      return nil
-    }
-    return [subject] + means
-  }
-
-  private static func withoutOpening(_ words: ArraySlice<String>) -> [String] {
-    Array(words.dropFirst(openings.first { words.starts(with: $0) }?.count ?? 0))
-  }
-
-  private static func namesFault(_ words: [String]) -> Bool {
-    words.contains { word in faultStems.contains(where: word.hasPrefix) }
-  }
 
   /// "Two replicas" is a count, so only the numbers of times, shares and replicas change.
   private static func writingNumbersInDigits(_ words: [String]) -> [String] {
@@ -178,7 +99,9 @@ package struct QuestionText: Hashable, Sendable {
   /// Returns the text with a subject in front, which replaces a leading "it".
   package func withSubject(_ subject: String) -> QuestionText {
     let rest: ArraySlice<String> = words.drop { ["it", "he", "she"].contains($0) }
-    let hasPossessive: Bool = rest.first.map(["its", "his", "her"].contains) == true
-    return QuestionText(words: [subject] + (hasPossessive ? ["s"] + rest.dropFirst() : rest))
+    guard let first = rest.first, ["its", "his", "her"].contains(first) else {
+      return QuestionText(words: [subject] + rest)
+    }
+    return QuestionText(words: [subject, "s"] + rest.dropFirst())
   }
 }

@@ -73,13 +73,19 @@ struct MenuReader: Sendable {
       if let exact, description.isAnswered(by: exact) { return exact }
       return Self.item(for: [part(for: description, question, query.subject, in: state)], in: state)
     }
-    // Such an entry is itself several clauses, as in "the network splits and heals".
-    if let exact, exact.situation != nil || exact.group == .combined { return exact }
-    let isUnchanged: Bool = question.text == query.text.lowercased()
     if let exact, question.divisions.isEmpty || !exact.actsOnCluster { return exact }
+    let isUnchanged: Bool = question.text == query.text.lowercased()
     guard !isUnchanged || !question.divisions.isEmpty else { return nil }
-    let parts: [FaultSchedule.Part]? = read(question, avoiding: named, after: [], in: state)
-    return parts.map { Self.item(for: $0, in: state) } ?? exact
+    guard let parts = read(question, avoiding: named, after: [], in: state) else { return exact }
+    if let exact, Self.entry(exact, covers: parts) { return exact }
+    return Self.item(for: parts, in: state)
+  }
+
+  /// An entry can itself be several clauses, as "one backup crashes and another is Byzantine" is.
+  private static func entry(_ item: MenuItem, covers parts: [FaultSchedule.Part]) -> Bool {
+    guard item.situation != nil || item.group == .combined else { return false }
+    let faultCount: Int = parts.count { $0.item.commands.contains(where: \.isFault) }
+    return item.commands.count(where: \.isFault) >= faultCount
   }
 
   // MARK: Clauses

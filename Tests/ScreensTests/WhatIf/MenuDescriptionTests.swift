@@ -51,6 +51,8 @@ import Testing
     ("One of the followers dies, then what?", "crash R3"),
     ("With R3 already down, what if the primary goes quiet?", "crash R3; silence R0"),
     ("R2 and R3 are both lagging", "delay R2>* 500ms; delay R3>* 500ms"),
+    ("R1 crashes, what if R2 is silent?", "crash R1; silence R2"),
+    ("the leader crashes then the new leader crashes", "crash R0; run 3.152s; crash R1"),
     ("we lose the leader and one follower", "crash R0; crash R3"),
     ("Can alice be fooled if R1 lies to her?", "misbehave R1 lie-to-clients to alice"),
   ])
@@ -69,6 +71,15 @@ import Testing
   ])
   func `an entry that answers the question keeps its words`(text: String, commands: String) throws {
     #expect(plan(text, in: try ScreenDriver(""))?.lines.joined(separator: "; ") == commands)
+  }
+
+  @Test(arguments: [
+    ("", "cut PREPARE *>*; cut COMMIT *>*"), ("protocol=vr", "cut PREPARE-OK *>*"),
+    ("protocol=paxos", "cut ACCEPTED *>*"),
+  ])
+  func `"votes" means the votes of the cluster's protocol`(world: String, commands: String) throws {
+    let lines = plan("votes never arrive", in: try ScreenDriver(world))?.lines
+    #expect(lines?.joined(separator: "; ") == commands)
   }
 
   @Test func `after "then", the entry says when the second fault happens`() throws {
