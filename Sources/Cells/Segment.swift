@@ -69,16 +69,19 @@ package enum Braille {
 extension CellBuffer {
   /// Draws part of a line in braille dots, merged with any existing dots, or in ASCII characters if
   /// `isASCII` is set.
+  ///
+  /// With `isBehind`, the line is drawn only in blank cells and in those of its own style.
   package mutating func draw(
     _ segment: Segment, part: ClosedRange<Double> = 0...1, _ pattern: Segment.Pattern, style: Style,
-    isASCII: Bool
+    isASCII: Bool, isBehind: Bool = false
   ) {
-    if isASCII { return drawASCII(segment, part, pattern, style) }
+    if isASCII { return drawASCII(segment, part, pattern, style, isBehind: isBehind) }
     for index in 0...segment.dotCount {
       let fraction: Double = Double(index) / Double(segment.dotCount)
       let isGap: Bool = pattern == .dashed && index % 5 >= 3 || pattern == .dotted && index % 3 != 0
       guard part.contains(fraction), !isGap else { continue }
       let (x, y): (Int, Int) = segment.brailleDotPosition(at: fraction)
+      if isBehind, hides(style, x >> 1, y >> 2) { continue }
       let existingGlyph: UInt32 = self[x >> 1, y >> 2].glyph.value
       let mergedCodePoint: UInt32 =
         (Braille.codePoints.contains(existingGlyph) ? existingGlyph : Braille.codePoints.lowerBound)
@@ -87,8 +90,13 @@ extension CellBuffer {
     }
   }
 
+  private func hides(_ style: Style, _ x: Int, _ y: Int) -> Bool {
+    !self[x, y].isBlank && self[x, y].style != style
+  }
+
   private mutating func drawASCII(
-    _ segment: Segment, _ part: ClosedRange<Double>, _ pattern: Segment.Pattern, _ style: Style
+    _ segment: Segment, _ part: ClosedRange<Double>, _ pattern: Segment.Pattern, _ style: Style,
+    isBehind: Bool
   ) {
     let (width, height): (Int, Int) = (
       segment.end.x - segment.start.x, segment.end.y - segment.start.y
@@ -102,6 +110,7 @@ extension CellBuffer {
     let glyphsByHeight: [Unicode.Scalar] = ["'", "-", "-", "."]
     for index in 0...stepCount where part.contains(Double(index) / Double(stepCount)) {
       let (x, y): (Int, Int) = segment.brailleDotPosition(at: Double(index) / Double(stepCount))
+      if isBehind, hides(style, x >> 1, y >> 2) { continue }
       let glyph: Unicode.Scalar =
         switch pattern {
         case .solid: isSteep ? steepGlyph : glyphsByHeight[y & 3]

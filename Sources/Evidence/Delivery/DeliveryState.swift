@@ -16,7 +16,7 @@ package struct DeliveryState: Hashable, Sendable {
   /// has not been processed yet.
   private(set) var resultAfterBuffering: RuleResult?
   /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
-  private(set) var arrivalTime: Instant?
+  package private(set) var arrivalTime: Instant?
   /// The simulation step at which `status` or `resultAfterBuffering` was last set.
   private(set) var lastUpdateStep: Int = 0
   private(set) var lastUpdateTime: Instant = .start

@@ -168,6 +168,22 @@ package struct DiagramIndex: Sendable {
       records[$0]
     }
     .filter { $0.state(at: step).step >= firstStep }
-    return log.diagram(of: subject, shownRecords, in: world)
+    let layout: RequestColumns? =
+      subject.isBackgroundTraffic ? nil : layoutForLateMessages(among: shownRecords, in: world)
+    return log.diagram(of: subject, shownRecords, layout, in: world)
+  }
+
+  /// Returns nil if no message is late, so that one column for each phase tells the truth.
+  private func layoutForLateMessages(among records: [MessageDiagramLog.Record], in world: World)
+    -> RequestColumns?
+  {
+    let hasSlowMessage: Bool = records.contains { record in
+      guard let arrival = record.state(at: step).arrivalTime else { return false }
+      return arrival > record.sendTime + world.configuration.mostLatency
+    }
+    guard hasSlowMessage else { return nil }
+    let hasReply: Bool = records.contains { $0.states[0].message.kind == .reply }
+    let layout: RequestColumns = log.layout(of: records, in: world, isWaiting: !hasReply)
+    return layout.lateIDs.isEmpty ? nil : layout
   }
 }

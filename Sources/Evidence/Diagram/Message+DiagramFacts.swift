@@ -9,6 +9,12 @@ extension Message {
     }
   }
 
+  /// Whether the message brings a replica a checkpoint's state, or the log that it has missed.
+  package var carriesState: Bool {
+    if case .data(let data) = self, case .state = data.content { return true }
+    return kind == .newState || kind == .learn
+  }
+
   /// The kind of a REPLY; nil for any other message.
   package var replyKind: Reply.Kind? {
     if case .reply(let reply) = self { reply.kind } else { nil }
@@ -31,6 +37,13 @@ extension Message {
       }
     default: sequence == n
     }
+  }
+}
+
+extension Message.Kind {
+  /// Whether a replica that is behind uses this message to get a state or a part of the log.
+  package var transfersState: Bool {
+    [.fetch, .data, .getState, .newState, .catchUp, .learn].contains(self)
   }
 }
 

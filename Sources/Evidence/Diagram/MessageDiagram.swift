@@ -14,7 +14,7 @@ package struct MessageDiagram: Hashable, Sendable {
     /// requests, replies and CHECKPOINTs.
     case sequence(SequenceNumber, View)
     case viewChange(View)
-    /// Everything that one request passes through, if that includes a wait, a resend or a view change.
+    /// Everything that one request passes through, if that is more than the normal case.
     case wholeRequest(ClientID, Timestamp)
     /// The CHECKPOINT messages for one sequence number.
     ///
@@ -26,7 +26,7 @@ package struct MessageDiagram: Hashable, Sendable {
     case retransmission(ClientID, Timestamp)
     /// A burst of state-transfer, recovery and fetch messages that starts at the given time.
     ///
-    /// This diagram appears in exported files, but not on screen.
+    /// This diagram appears in exported files. On screen, a state transfer is part of `wholeRequest`.
     case catchUp(Instant)
     /// A burst of routine messages that starts at the given time: STATUS, NEW-KEY and redundant
     /// retransmissions.
@@ -119,8 +119,14 @@ package struct MessageDiagram: Hashable, Sendable {
   ///
   /// Like COMMITs, they are sent right after the prepare phase (§5.1).
   package let hasRepliesInCommitColumn: Bool
-  /// The parts of their columns that arrows take, by message ID; see `ColumnOrder`.
-  var columnParts: [Int: ClosedRange<Double>] = [:]
+  /// Whether the columns follow the events, instead of giving each phase one column.
+  package let columnsFollowEvents: Bool
+  /// Where arrows start and end within their columns, by message ID; see `ColumnOrder`.
+  var startsInColumn: [Int: Double] = [:]
+  var endsInColumn: [Int: Double] = [:]
+  var lateIDs: Set<Int> = []
+  var overtakenIDs: Set<Int> = []
+  var unusedViewChangeIDs: Set<Int> = []
   /// The columns in which each arrow starts and ends, by message ID.
   var placements: [Int: ClosedRange<Int>] = [:]
   /// The views in which `digests` conflict; nil for all.
@@ -130,9 +136,25 @@ package struct MessageDiagram: Hashable, Sendable {
   package internal(set) var onlySequence: Subject?
   package internal(set) var outages: [Outage] = []
 
-  /// Returns the part of its column, from 0 to 1, that an arrow takes.
-  package func partOfColumn(for arrow: Arrow) -> ClosedRange<Double> {
-    columnParts[arrow.id] ?? 0...1
+  /// Returns where in its first column an arrow starts, from 0 to 1.
+  package func startInColumn(of arrow: Arrow) -> Double { startsInColumn[arrow.id] ?? 0 }
+
+  /// Returns where in its last column an arrow ends, from 0 to 1.
+  package func endInColumn(of arrow: Arrow) -> Double { endsInColumn[arrow.id] ?? 1 }
+
+  /// Returns whether a message takes so long that it ends after its own column.
+  package func isLate(_ arrow: Arrow) -> Bool { lateIDs.contains(arrow.id) }
+
+  /// Returns whether a punctual message arrived after its recipient had begun a later phase.
+  ///
+  /// On the axis of phases, its arrow ends just after the start of the recipient's own arrows.
+  package func isOvertaken(_ arrow: Arrow) -> Bool { overtakenIDs.contains(arrow.id) }
+
+  /// Returns whether an arrow is a copy of a VIEW-CHANGE that the new primary does not use.
+  ///
+  /// A rejected copy is not faint, because it shows a fault.
+  package func isFaint(_ arrow: Arrow) -> Bool {
+    unusedViewChangeIDs.contains(arrow.id) && arrow.status.category != .rejected
   }
 
   /// Whether the diagram shows a read-only request that the client has not resent as a regular
@@ -142,19 +164,16 @@ package struct MessageDiagram: Hashable, Sendable {
   /// Returns the index of the column in which an arrow starts.
   package func column(of arrow: Arrow) -> Int? { placements[arrow.id]?.lowerBound }
 
-  /// Returns the index of the column in which an arrow ends, which differs if it crosses a wait.
+  /// Returns the index of the column in which an arrow ends, which differs if it is late or overtaken.
   package func endColumn(of arrow: Arrow) -> Int? { placements[arrow.id]?.upperBound }
 
   /// Returns the horizontal positions at which the arrow starts and ends when drawn at its full
   /// length.
   package func span(of arrow: Arrow, on axis: Axis) -> ClosedRange<Double> {
     guard axis == .time else {
-      let (start, count): (Double, Double) = (
-        Double(column(of: arrow) ?? 0), Double(columns.count)
-      )
-      let part: ClosedRange<Double> = partOfColumn(for: arrow)
-      return (start + part.lowerBound)
-        / count...(Double(endColumn(of: arrow) ?? 0) + part.upperBound) / count
+      let start: Double = Double(column(of: arrow) ?? 0) + startInColumn(of: arrow)
+      let end: Double = Double(endColumn(of: arrow) ?? 0) + endInColumn(of: arrow)
+      return start / Double(columns.count)...end / Double(columns.count)
     }
     return position(
       of: arrow.sendTime)...position(of: arrow.arrivalTime ?? arrow.sendTime + assumedLatency)
@@ -201,7 +220,7 @@ package struct MessageDiagram: Hashable, Sendable {
 extension MessageDiagram.Subject {
   /// Determines which diagram a message belongs to.
   ///
-  /// The result is nil for messages that the Diagram tab does not show, such as STATUS,
+  /// The result is nil for messages without a diagram of their own, such as STATUS,
   /// state-transfer and recovery messages.
   init?(_ message: Message, in replicationProtocol: ReplicationProtocol) {
     switch (message, message.kind.role(in: replicationProtocol), message.view, message.sequence) {

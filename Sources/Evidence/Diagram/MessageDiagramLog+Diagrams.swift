@@ -3,6 +3,14 @@ internal import Simulation
 
 /// Turns a selection of messages into a diagram.
 extension MessageDiagramLog {
+  func layout(of records: [Record], in world: World, isWaiting: Bool) -> RequestColumns {
+    let restartSteps: [Int] = crashesAndRestarts.compactMap {
+      if case .crash = $0.kind { nil } else { $0.step }
+    }
+    return RequestColumns(
+      records, restartSteps: restartSteps, at: step, in: world, isWaiting: isWaiting)
+  }
+
   /// Without a `layout`, the diagram has one column for each kind of message.
   func diagram(
     of subject: MessageDiagram.Subject, _ shownRecords: [Record], _ layout: RequestColumns? = nil,
@@ -45,21 +53,78 @@ extension MessageDiagramLog {
       hasRepliesInCommitColumn: world.settings.executesTentatively && !subject.isBackgroundTraffic
 
         && (!columns.suffix(from: columns.firstIndex(of: .commit) ?? 0).contains(.reply)
-          || arrows.contains { $0.message.replyKind == .tentative })
+          || arrows.contains { $0.message.replyKind == .tentative }),
+      columnsFollowEvents: layout != nil
     )
-    var recordsByColumn: [[Record]] = diagram.columns.map { _ in [] }
-    for (record, arrow) in zip(shownRecords, arrows) {
-      let column: Int = Self.column(of: arrow.message, among: columns, in: subject) ?? 0
-      let placement: ClosedRange<Int> = layout?.placements[record.id] ?? column...column
-      diagram.placements[record.id] = placement
-      recordsByColumn[placement.lowerBound].append(record)
-    }
-    for records in recordsByColumn {
-      diagram.columnParts.merge(ColumnOrder(records, at: step).parts) { $1 }
-    }
+    diagram.placements =
+      layout?.placements ?? placements(of: shownRecords, among: columns, in: subject)
+    diagram.lateIDs = layout?.lateIDs ?? []
+    orderWithinColumns(shownRecords, in: &diagram)
+    diagram.unusedViewChangeIDs = unusedViewChangeIDs(among: shownRecords, in: world)
     diagram.withheld = withheldMessages(beside: shownRecords)
     diagram.outages = outages(since: shownRecords.first?.step ?? step + 1, in: world)
     return diagram
+  }
+
+  /// Starts each arrow in the column of its kind, and ends it after what its recipient had sent.
+  private func placements(
+    of records: [Record], among columns: [Message.Kind], in subject: MessageDiagram.Subject
+  ) -> [Int: ClosedRange<Int>] {
+    let starts: [Int] = records.map {
+      Self.column(of: $0.state(at: step).message, among: columns, in: subject) ?? 0
+    }
+    // The first step at which each node sent a message in each column.
+    var firstSends: [Principal: [Int]] = [:]
+    let noSends: [Int] = Array(repeating: .max, count: columns.count)
+    for (record, start) in zip(records, starts).reversed() where !subject.isBackgroundTraffic {
+      firstSends[record.from, default: noSends][start] = record.step
+    }
+    var placements: [Int: ClosedRange<Int>] = [:]
+    for (record, start) in zip(records, starts) {
+      let reached: Int? = record.arrival(by: step).flatMap { arrival in
+        firstSends[record.to]?.lastIndex { $0 < arrival.step }
+      }
+      placements[record.id] = start...max(start, reached ?? 0)
+    }
+    return placements
+  }
+
+  private func orderWithinColumns(_ records: [Record], in diagram: inout MessageDiagram) {
+    var starting: [[Record]] = diagram.columns.map { _ in [] }
+    var overtaken: [[Record]] = starting
+    for record in records {
+      guard let placement = diagram.placements[record.id] else { continue }
+      starting[placement.lowerBound].append(record)
+      let endsInLaterPhase: Bool =
+        placement.count > 1 && diagram.columns[placement.upperBound].kind != nil
+      guard endsInLaterPhase, record.arrival(by: step) != nil else { continue }
+      overtaken[placement.upperBound].append(record)
+      diagram.overtakenIDs.insert(record.id)
+    }
+    // The columns go from left to right, so an arrow's last column decides where it ends.
+    for index in diagram.columns.indices {
+      let order: ColumnOrder = ColumnOrder(starting[index], overtaken: overtaken[index], at: step)
+      diagram.startsInColumn.merge(order.starts) { $1 }
+      diagram.endsInColumn.merge(order.ends) { $1 }
+    }
+  }
+
+  /// Returns the copies that go to backups, and those that the NEW-VIEW was made without (§4.4).
+  private func unusedViewChangeIDs(among records: [Record], in world: World) -> Set<Int> {
+    var newViews: [View: (step: Int, senders: [ReplicaID])] = [:]
+    for record in records.reversed() {
+      guard case .newView(let newView) = record.states[0].message else { continue }
+      newViews[newView.view] = (record.step, newView.viewChanges.map(\.replica))
+    }
+    func isUnused(_ record: Record) -> Bool {
+      guard case .viewChange(let message) = record.states[0].message else { return false }
+      let primary: ReplicaID = world.settings(of: message.view).primary(of: message.view)
+      guard record.to == .replica(primary) else { return true }
+      guard let newView = newViews[message.view] else { return false }
+      let hadArrived: Bool = record.arrival(by: newView.step) != nil
+      return !hadArrived || !newView.senders.contains(message.replica)
+    }
+    return Set(records.filter(isUnused).map(\.id))
   }
 
   private static func column(

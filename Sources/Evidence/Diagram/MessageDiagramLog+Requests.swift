@@ -32,7 +32,8 @@ extension MessageDiagramLog {
       .name
   }
 
-  /// Returns one diagram for a request's resends, proposals, rival proposals and view changes.
+  /// Returns one diagram for a request's resends, proposals, rival proposals, view changes and
+  /// the state transfers during its time.
   ///
   /// For an uneventful request, this is the diagram of its sequence number.
   package func wholeDiagram(of name: RequestName, in world: World) -> MessageDiagram? {
@@ -63,15 +64,14 @@ extension MessageDiagramLog {
         && (change.step >= firstStep
           || records(of: [change.subject]).contains { $0.step >= firstStep && !$0.isResend })
     }.map(\.subject)
-    let shown: [Record] = withoutRepeats(
-      records(
-        of: names.map { .request($0.client, $0.timestamp) } + sequences + viewChanges
-          + assignments.map(\.sequence).uniqued().map(MessageDiagram.Subject.checkpoint)))
-    let restartSteps: [Int] = crashesAndRestarts.compactMap {
-      if case .crash = $0.kind { nil } else { $0.step }
-    }
-    let layout: RequestColumns = RequestColumns(
-      shown, restartSteps: restartSteps, at: step, in: world, isWaiting: entry.resultStep > step)
+    let subjects: [MessageDiagram.Subject] =
+      names.map { .request($0.client, $0.timestamp) } + sequences + viewChanges
+      + assignments.map(\.sequence).uniqued().map(MessageDiagram.Subject.checkpoint)
+    let ids: [Int] =
+      subjects.flatMap { requests.messageIDs[$0] ?? [] }
+      + stateTransferIDs(from: firstStep, through: lastStep)
+    let shown: [Record] = withoutRepeats(records(withIDs: ids))
+    let layout: RequestColumns = layout(of: shown, in: world, isWaiting: entry.resultStep > step)
     guard sequences.count > 1 || !viewChanges.isEmpty || layout.isEventful else {
       return diagram(of: sequences.first ?? .request(name.client, name.timestamp), shown, in: world)
     }
@@ -83,6 +83,12 @@ extension MessageDiagramLog {
     // A request that merely moves to another batch conflicts with nothing.
     if layout.viewsWithConflict.isEmpty { whole.digests = own.suffix(1).map(\.digest) }
     return whole
+  }
+
+  private func stateTransferIDs(from firstStep: Int, through lastStep: Int) -> [Int] {
+    records(withIDs: requests.stateTransferIDs).filter {
+      $0.step >= firstStep && $0.step <= lastStep
+    }.map(\.id)
   }
 
   private struct Transmission: Hashable {

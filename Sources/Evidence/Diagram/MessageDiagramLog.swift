@@ -30,8 +30,8 @@ package struct MessageDiagramLog: Sendable {
     let to: Principal
     let step: Int
     let sendTime: Instant
-    /// Identifies the diagram that shows this message; nil if no diagram shows it, as for a STATUS
-    /// message.
+    /// Identifies the diagram that shows this message; nil for one without a diagram of its own,
+    /// such as STATUS.
     let diagramSubject: MessageDiagram.Subject?
     /// Whether the message is a retransmission, triggered by the resend timer or by a peer's STATUS
     /// message.
@@ -118,8 +118,13 @@ package struct MessageDiagramLog: Sendable {
 
   /// Returns the records of these diagrams up to the current step, in order.
   func records(of subjects: [MessageDiagram.Subject]) -> [Record] {
+    records(withIDs: subjects.flatMap { requests.messageIDs[$0] ?? [] })
+  }
+
+  /// Returns the records of these messages up to the current step, in order.
+  func records(withIDs ids: some Sequence<Int>) -> [Record] {
     var index: Int = 0
-    return subjects.flatMap { requests.messageIDs[$0] ?? [] }.sorted().compactMap { id in
+    return ids.sorted().compactMap { id in
       // The copies of a multicast are adjacent, which saves most searches.
       index =
         index + 1 < records.count && records[index + 1].id == id
@@ -212,7 +217,8 @@ package struct MessageDiagramLog: Sendable {
   ) {
     let subject: MessageDiagram.Subject? = MessageDiagram.Subject(
       event.message, in: replicationProtocol)
-    guard keepsAllMessages || subject != nil && event.idAndSender != nil else { return }
+    let isDrawn: Bool = subject != nil || event.message.kind.transfersState
+    guard keepsAllMessages || isDrawn && event.idAndSender != nil else { return }
     if event.status == .lost(.withheld), let subject, let from = event.idAndSender?.from,
       withheld[subject]?.contains(where: { $0.node == from && $0.kind == event.message.kind })
         != true

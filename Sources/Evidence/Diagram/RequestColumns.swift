@@ -1,9 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Lays out the messages of a whole request: a column for each phase in each view, and for each wait.
+/// Lays out messages in the order of events: a column for each phase in each view, and for each wait.
 ///
-/// No arrow starts to the left of the arrow that caused it.
+/// No arrow starts to the left of the arrow that caused it, and none ends to the left of a message
+/// that its recipient had already sent.
 struct RequestColumns {
   typealias Column = MessageDiagram.Column
   typealias Record = MessageDiagramLog.Record
@@ -11,54 +12,112 @@ struct RequestColumns {
   private(set) var columns: [Column] = []
   /// The columns in which each arrow starts and ends, by message ID.
   private(set) var placements: [Int: ClosedRange<Int>] = [:]
+  /// The view of each column's messages.
+  private(set) var views: [View?] = []
+  /// The messages that took, or will take, much longer than a healthy link needs.
+  private(set) var lateIDs: Set<Int> = []
   /// The views in which different requests were named for one sequence number.
   private(set) var viewsWithConflict: Set<View?> = []
-  private var views: [View?] = []
   /// For each column of arrivals, the column in which each recipient's messages started.
   private var arrivals: [Int: [Principal: Int]] = [:]
+  /// The last column in which each node has sent a message or received a late one.
+  private var reachedColumns: [Principal: Int] = [:]
   /// The first column after the latest wait or restart.
   private var sectionStart: Int = 0
+  private let longestLatency: Duration
+  private let shortestWait: Duration
+
+  /// A message leaves its sender or reaches its recipient.
+  private struct Event {
+    let step: Int
+    let time: Instant
+    let recordIndex: Int
+  }
 
   /// Whether there is more to show than one column for each phase.
-  var isEventful: Bool { sectionStart > 0 || columns.contains { $0.content == .resend } }
+  var isEventful: Bool {
+    sectionStart > 0 || !lateIDs.isEmpty
+      || columns.contains { $0.content == .resend || $0.content.transfersState }
+  }
 
   init(_ records: [Record], restartSteps: [Int], at step: Int, in world: World, isWaiting: Bool) {
-    var events: [(step: Int, time: Instant, index: Int)] = []
+    longestLatency = world.configuration.mostLatency
+    shortestWait = world.configuration.shortestWait
+    place(records, at: step, restartSteps: restartSteps)
+    lengthenLateMessagesInFlight(records, at: step)
+    let ranking: ColumnRanking = ColumnRanking(
+      self, records, at: step, in: world, isWaiting: isWaiting)
+    for index in columns.indices { columns[index].importance = ranking.importances[index] }
+    viewsWithConflict = ranking.viewsWithConflict
+    if isWaiting { addExpectedColumns(under: world.settings) }
+  }
+
+  private static func events(of records: [Record], at step: Int) -> [Event] {
+    var events: [Event] = []
     for (index, record) in records.enumerated() {
-      events.append((record.step, record.sendTime, index))
+      events.append(Event(step: record.step, time: record.sendTime, recordIndex: index))
       guard let state = record.arrival(by: step), let time = state.arrivalTime else { continue }
-      events.append((state.step, time, index))
+      events.append(Event(step: state.step, time: time, recordIndex: index))
     }
-    events.sort { $0.step == $1.step ? $0.index < $1.index : $0.step < $1.step }
-    let shortestWait: Duration = world.configuration.shortestWait
-    var (lastTime, cause): (Instant?, (step: Int, column: Int)) = (nil, (0, 0))
+    return events.sorted { ($0.step, $0.recordIndex) < ($1.step, $1.recordIndex) }
+  }
+
+  private mutating func place(_ records: [Record], at step: Int, restartSteps: [Int]) {
+    var previous: Event?
+    var lastArrival: (step: Int, column: Int) = (0, 0)
     var restarts: ArraySlice<Int> = restartSteps[...]
-    for (step, time, index) in events {
+    for event in Self.events(of: records, at: step) {
       // A replica that catches up must not seem to have taken part from the start.
-      if restarts.first ?? .max <= step {
-        (sectionStart, restarts) = (columns.count, restarts.drop { $0 <= step })
+      if let restart = restarts.first, restart <= event.step {
+        sectionStart = columns.count
+        restarts = restarts.drop { $0 <= event.step }
       }
-      if let lastTime, time > lastTime + shortestWait {
-        let pause: Duration = Duration(microseconds: time.microseconds - lastTime.microseconds)
-        sectionStart = column(.wait(pause), from: columns.count, step, lastTime) + 1
+      if let previous, event.time > previous.time + shortestWait {
+        addWait(from: previous.time, until: event)
       }
-      lastTime = time
-      let record: Record = records[index]
+      previous = event
+      let record: Record = records[event.recordIndex]
       if let start = placements[record.id]?.lowerBound {
-        let end: Int =
-          start >= sectionStart ? start : arrivalColumn(from: start, to: record.to, step, time)
-        (placements[record.id], cause) = (start...end, (step, end))
+        let end: Int = endColumn(of: record, startingIn: start, event)
+        placements[record.id] = start...end
+        lastArrival = (event.step, end)
       } else {
-        let message: Message = record.states[0].message
-        let start: Int = column(
-          Self.content(of: record),
-          view: [nil, .tentative].contains(message.replyKind) ? message.view : nil,
-          from: cause.step == step ? cause.column : sectionStart, step, time)
+        let columnOfCause: Int = lastArrival.step == event.step ? lastArrival.column : 0
+        let start: Int = startColumn(of: record, notBefore: columnOfCause, event)
         placements[record.id] = start...start
       }
     }
-    rank(records, at: step, in: world, isWaiting: isWaiting)
-    if isWaiting { addExpectedColumns(under: world.settings) }
+  }
+
+  private mutating func addWait(from start: Instant, until event: Event) {
+    let pause: Duration = Duration(microseconds: event.time.microseconds - start.microseconds)
+    sectionStart = addColumn(.wait(pause), step: event.step, time: start) + 1
+  }
+
+  private mutating func addColumn(
+    _ content: Column.Content, view: View? = nil, step: Int, time: Instant
+  ) -> Int {
+    columns.append(Column(content: content, firstStep: step, firstTime: time))
+    views.append(view)
+    return columns.count - 1
+  }
+
+  /// Returns the columns in which something can still happen at a node.
+  private func openColumns(at node: Principal) -> Range<Int> {
+    max(sectionStart, reachedColumns[node] ?? 0)..<columns.count
+  }
+
+  private mutating func startColumn(of record: Record, notBefore first: Int, _ event: Event) -> Int
+  {
+    let message: Message = record.states[0].message
+    let content: Column.Content = Self.content(of: record)
+    let view: View? = [nil, .tentative].contains(message.replyKind) ? message.view : nil
+    let existing: Int? = openColumns(at: record.from).first {
+      $0 >= first && columns[$0].content == content && views[$0] == view
+    }
+    let index: Int = existing ?? addColumn(content, view: view, step: event.step, time: event.time)
+    reachedColumns[record.from] = index
+    return index
   }
 
   private static func content(of record: Record) -> Column.Content {
@@ -69,79 +128,44 @@ struct RequestColumns {
       ? .resend : .messages(message.kind)
   }
 
-  /// Returns the first matching column from `first` on, and adds one if there is none.
-  private mutating func column(
-    _ content: Column.Content, view: View? = nil, from first: Int, _ step: Int, _ time: Instant
-  ) -> Int {
-    if let index = (first..<columns.count).first(where: {
-      columns[$0].content == content && views[$0] == view
-    }) {
-      return index
-    }
-    columns.append(Column(content: content, firstStep: step, firstTime: time, importance: .routine))
-    views.append(view)
-    return columns.count - 1
-  }
-
-  /// Late PREPAREs and COMMITs for one replica would hide each other if they ended in the same column.
-  private mutating func arrivalColumn(
-    from start: Int, to recipient: Principal, _ step: Int, _ time: Instant
-  ) -> Int {
-    let free: Int? = (sectionStart..<columns.count).first {
-      columns[$0].content == .arrivals && arrivals[$0]?[recipient] ?? start == start
-    }
-    let index: Int = free ?? column(.arrivals, from: columns.count, step, time)
-    arrivals[index, default: [:]][recipient] = start
+  private mutating func endColumn(of record: Record, startingIn start: Int, _ event: Event) -> Int {
+    let hasMissedWholePhase: Bool = columns[(start + 1)...].count { $0.kind != nil } > 1
+    let limit: Duration = hasMissedWholePhase ? longestLatency : shortestWait
+    let isLate: Bool = event.time > record.sendTime + limit
+    guard isLate || start < sectionStart else { return max(start, reachedColumns[record.to] ?? 0) }
+    if isLate { lateIDs.insert(record.id) }
+    let index: Int = arrivalColumn(from: start, to: record.to, isLate: isLate, event)
+    arrivals[index, default: [:]][record.to] = start
+    reachedColumns[record.to] = index
     return index
   }
 
-  private mutating func raise(_ index: Int, to importance: Column.Importance) {
-    columns[index].importance = max(columns[index].importance, importance)
+  /// Returns a column for messages that arrive at about the same time, after their own column.
+  private mutating func arrivalColumn(
+    from start: Int, to recipient: Principal, isLate: Bool, _ event: Event
+  ) -> Int {
+    let shared: Int? = openColumns(at: recipient).first { index in
+      guard index > start, let starts = arrivals[index], let opening = columns[index].firstTime
+      else { return false }
+      // Late PREPAREs and COMMITs for one replica would hide each other in the same column.
+      let isFree: Bool = [nil, start].contains(starts[recipient])
+      return isFree && event.time <= opening + longestLatency
+    }
+    if let shared { return shared }
+    let continuesArrivals: Bool = arrivals[columns.count - 1] != nil
+    let content: Column.Content = isLate && !continuesArrivals ? .lateArrivals : .arrivals
+    return addColumn(content, step: event.step, time: event.time)
   }
 
-  /// Ranks highest the latest messages, the first sign of each fault, and the latest view change.
-  private mutating func rank(_ records: [Record], at step: Int, in world: World, isWaiting: Bool) {
-    enum Sign { case crash, loss, rejection, delay, conflict }
-    var signs: Set<Sign> = []
-    var digests: [MessageDiagram.Subject?: Digest] = [:]
+  /// Lets a late message that is still in flight cross the columns that have begun without it.
+  private mutating func lengthenLateMessagesInFlight(_ records: [Record], at step: Int) {
     for record in records {
-      guard let range = placements[record.id] else { continue }
-      let state: Record.State = record.state(at: step)
-      var sign: Sign? =
-        switch state.status.category {
-        case .lost: state.status == .lost(.crashed) ? .crash : .loss
-        case .held: .delay
-        case .rejected where world.isFaultySender(record.from): .rejection
-        default: columns[range].contains { $0.content.waitingTime != nil } ? .delay : nil
-        }
-      if let digest = state.message.requestDigest {
-        let first: Digest = digests[record.diagramSubject] ?? digest
-        digests[record.diagramSubject] = first
-        if first != digest {
-          sign = .conflict
-          viewsWithConflict.insert(state.message.view)
-        }
-      }
-      if let sign {
-        let importance: Column.Importance =
-          signs.insert(sign).inserted ? .fault : sign == .crash ? .routine : .unusual
-        raise(range.lowerBound, to: importance)
-        raise(range.upperBound, to: importance)
-      }
-    }
-    let viewChanges: [Int] = columns.indices.filter {
-      columns[$0].kind?.role(in: world.settings.protocol) == .elect
-    }
-    let lastView: View? = viewChanges.compactMap { views[$0] }.max()
-    for index in viewChanges {
-      raise(index, to: views[index] == lastView ? .viewChange : .earlierViewChange)
-    }
-    for index in columns.indices where columns[index].content == .resend {
-      raise(index, to: .unusual)
-    }
-    if let last = columns.lastIndex(where: { $0.kind != nil }) {
-      raise(last, to: .latest)
-      if isWaiting, last > 0 { raise(last - 1, to: .arriving) }
+      guard let due = record.state(at: step).status.arrivalTime,
+        due > record.sendTime + shortestWait,
+        let start = placements[record.id]?.lowerBound, start < columns.count - 1
+      else { continue }
+      placements[record.id] = start...columns.count - 1
+      lateIDs.insert(record.id)
     }
   }
 

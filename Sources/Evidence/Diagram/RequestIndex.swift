@@ -29,6 +29,7 @@ struct RequestIndex: Sendable {
   private(set) var assignments: [Assignment] = []
   private(set) var viewChanges: [(step: Int, subject: Subject)] = []
   private(set) var messageIDs: [Subject: [Int]] = [:]
+  private(set) var stateTransferIDs: [Int] = []
   private var digests: [Subject: [Digest]] = [:]
 
   mutating func add(_ event: TraceEvent) {
@@ -46,6 +47,7 @@ struct RequestIndex: Sendable {
   }
 
   mutating func add(_ record: MessageDiagramLog.Record) {
+    if record.states[0].message.kind.transfersState { stateTransferIDs.append(record.id) }
     guard let subject = record.diagramSubject else { return }
     if case .viewChange = subject, messageIDs[subject] == nil {
       viewChanges.append((record.step, subject))

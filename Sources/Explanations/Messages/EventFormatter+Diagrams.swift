@@ -52,6 +52,7 @@ extension EventFormatter {
     switch content {
     case .messages(let kind): kind.rawValue.lowercased()
     case .resend: "resend"
+    case .lateArrivals: "late"
     case .arrivals, .wait, .folded: content.waitingTime?.roughText ?? ""
     }
   }

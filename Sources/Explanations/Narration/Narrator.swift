@@ -109,7 +109,7 @@ package final class Narrator {
     case .timerFired(_, .resend): return "is still waiting"
     case .timerFired(_, .idle): return "is idle"
     case .timerFired(_, .keyRefresh): return "replaces its MAC keys"
-    case .observed(_, .requested(let request)): return "requests \(request.operation.text)"
+    case .observed(_, .requested(let request)): return "asks to \(request.operation.phrase)"
     default: return nil
     }
   }
@@ -323,7 +323,7 @@ package final class Narrator {
       // The client has reached its limit of outstanding requests (one in §4.1), so this request is
       // queued.
       return [
-        "\(client) will request \(operation.text) once its previous request is answered",
+        "\(client) will ask to \(operation.phrase) once its previous request is answered",
         "\(client) queues a request",
       ]
     case .command(.load(let interval?)):

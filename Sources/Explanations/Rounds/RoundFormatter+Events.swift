@@ -106,7 +106,7 @@ extension RoundFormatter {
     guard group.events.count == 1,
       case .observed(_, .requested(let request)) = group.first.source.kind
     else { return "\(group.nodes.count == 1 ? "sends" : "send") \(group.events.count) requests" }
-    return "requests \(request.operation.text)"
+    return "asks to \(request.operation.phrase)"
   }
 
   private func resultPhrases(_ group: RoundSummary.Group) -> [String] {

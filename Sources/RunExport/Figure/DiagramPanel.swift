@@ -17,6 +17,7 @@ struct DiagramPanel {
   let lanes: [Principal]
   let writer: SVGWriter
   private let headings: [String]
+  static let faintAttribute: String = " opacity=\"0.35\""
   let layout: HorizontalLayout
 
   init(
@@ -112,7 +113,9 @@ struct DiagramPanel {
 
   /// Shades a wait, and puts an ellipsis above each line where columns are folded.
   private func gapMarkup(_ column: MessageDiagram.Column, x: Double, width: Double) -> String {
-    guard column.kind == nil, column.content != .arrivals else { return "" }
+    guard column.kind == nil, ![.arrivals, .lateArrivals].contains(column.content) else {
+      return ""
+    }
     let corner: Point = Point(x: x, y: firstLifelineY - 18)
     let band: String = writer.group(
       .muted,
@@ -137,10 +140,12 @@ struct DiagramPanel {
         let labelMarkup: String = requestLabelMarkup(on: arrow, shape)
         let isDrawnOnTop: Bool =
           shape.deliveryOutcome != .delivered || shape.isAltered || !labelMarkup.isEmpty
+          || diagram.isLate(arrow)
         let attributes: String =
           " data-message=\"\(arrow.id)\""
           + (writer.isForWebPage ? visibilityAttribute + flightTimesAttribute(arrow) : "")
           + (hasManyLanes && !isDrawnOnTop && !writer.isForWebPage ? " stroke-width=\"0.4\"" : "")
+          + (diagram.isFaint(arrow) ? Self.faintAttribute : "")
         drawnArrows.append(
           (
             isDrawnOnTop,

@@ -48,6 +48,14 @@ struct FigureLegend {
     }) {
       entries.append(entry(.delivered, isAltered: true, "altered on its way"))
     }
+    if panels.contains(where: { $0.diagram.arrows.contains(where: $0.diagram.isFaint) }) {
+      let shape: ArrowShape = ArrowShape(start: start, end: end, deliveryOutcome: .delivered)
+      entries.append(
+        Entry(
+          sampleSVG: writer.group(
+            .plain, attributes: DiagramPanel.faintAttribute, shape.markup(writer)),
+          caption: "not used by the new primary"))
+    }
     if panels.contains(where: \.showsCrash) {
       entries.append(
         Entry(

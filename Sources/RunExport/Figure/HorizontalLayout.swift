@@ -18,8 +18,9 @@ struct HorizontalLayout {
   struct Flight {
     let arrow: MessageDiagram.Arrow
     let column, endColumn: Int
-    /// The part of the column that the arrow takes, from 0 to 1.
-    let part: ClosedRange<Double>
+    /// Where the arrow starts in its first column and ends in its last, from 0 to 1.
+    let startInColumn, endInColumn: Double
+    let isOvertaken: Bool
     let sendStep: Int
     /// The step at which it reached its recipient, running or crashed; nil if it never did.
     let arrivalStep: Int?
@@ -30,12 +31,20 @@ struct HorizontalLayout {
 
     /// Returns the distance of the arrow's start from the left edge of its column.
     func start(inColumnOfWidth width: Double) -> Double {
-      width * part.lowerBound + offset * (part.upperBound - part.lowerBound)
+      let endOfPart: Double = column == endColumn ? endInColumn : 1
+      return width * startInColumn + offset * (endOfPart - startInColumn)
+    }
+
+    /// Returns the distance of the arrow's end from the left edge of its last column.
+    func end(inColumnOfWidth width: Double) -> Double {
+      width * endInColumn + (isOvertaken ? HorizontalLayout.overtakenDistance : 0)
     }
   }
 
   static let lifelineStartX: Double = 84
   private static let plotStartX: Double = lifelineStartX + 14
+  /// How far an overtaken arrow ends behind the start of its recipient's own arrows.
+  private static let overtakenDistance: Double = 12
   private static let gapWidth: Double = 40
   private static let markSpacing: Double = 20
 
@@ -86,7 +95,9 @@ struct HorizontalLayout {
       defer { countsByColumn[column, default: [:]][link, default: 0] += 1 }
       return Flight(
         arrow: arrow, column: column, endColumn: recorded.diagram.endColumn(of: arrow) ?? column,
-        part: recorded.diagram.partOfColumn(for: arrow),
+        startInColumn: recorded.diagram.startInColumn(of: arrow),
+        endInColumn: recorded.diagram.endInColumn(of: arrow),
+        isOvertaken: recorded.diagram.isOvertaken(arrow),
         sendStep: states[0].step,
         arrivalStep: states.first {
           $0.arrow.status.hasArrived || $0.arrow.status == .lost(.crashed)
@@ -107,7 +118,7 @@ struct HorizontalLayout {
     for (index, flight) in flights.enumerated() {
       flights[index].startX = columns[flight.column].x + flight.start(inColumnOfWidth: columnWidth)
       flights[index].endX =
-        columns[flight.endColumn].x + widths[flight.endColumn] * flight.part.upperBound
+        columns[flight.endColumn].x + flight.end(inColumnOfWidth: widths[flight.endColumn])
     }
     return marks.indices.allSatisfy { placeMark(at: $0) }
   }
@@ -173,7 +184,7 @@ struct HorizontalLayout {
           flights[index].startX = plotEndX + flights[index].start(inColumnOfWidth: columnWidth)
         }
         for index in ends {
-          flights[index].endX = plotEndX + widths[column] * flights[index].part.upperBound
+          flights[index].endX = plotEndX + flights[index].end(inColumnOfWidth: widths[column])
         }
         plotEndX += widths[column]
       }

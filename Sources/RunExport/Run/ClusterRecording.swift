@@ -161,7 +161,7 @@ struct ClusterRecording {
     return diagrams.flatMap(\.diagram.digests).uniqued().compactMap { digest in
       guard let requests = batches[digest]?.requests, !requests.isEmpty else { return nil }
       return "\(formatter.name(of: digest)) = "
-        + requests.map { "\($0.client): \($0.operation.text)" }.joined(separator: "; ")
+        + requests.map { "\($0.client): \($0.operation.phrase)" }.joined(separator: "; ")
         + (world.forgedDigests.contains(digest) ? " (forged)" : "")
     }
   }

@@ -58,16 +58,22 @@ extension Scene {
   ///
   /// For a primary that sent conflicting requests, the line lists them instead, as in `sent A and
   /// B`.
-  func phaseLine(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> [Span] {
-    requestAndPhase(n, at: id, width: width).highlighted(
+  func phaseLine(_ n: SequenceNumber, at id: ReplicaID, width: Int, padsLetters: Bool = true)
+    -> [Span]
+  {
+    requestAndPhase(n, at: id, width: width, padsLetters: padsLetters).highlighted(
       if: highlights.includes(.sequence(n), of: id))
   }
 
-  private func requestAndPhase(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> [Span] {
+  private func requestAndPhase(_ n: SequenceNumber, at id: ReplicaID, width: Int, padsLetters: Bool)
+    -> [Span]
+  {
     let proposals: [(digest: Digest, recipients: [ReplicaID])] = equivocatedRequests(at: n, by: id)
     if !proposals.isEmpty {
       let requestLetters: [Span] = Array(
-        proposals.map { [colouredLetter($0.digest)] }.joined(separator: [" and "]))
+        proposals.map { [colouredLetter($0.digest, padded: padsLetters)] }.joined(separator: [
+          " and "
+        ]))
       return firstFitting(
         width,
         [
@@ -76,7 +82,7 @@ extension Scene {
         ])
     }
     let progress: SequenceProgress = world.progress(of: n, at: id)
-    let requestLetter: Span = colouredLetter(progress)
+    let requestLetter: Span = colouredLetter(progress, padded: padsLetters)
     let phaseSpan: Span = phaseLabel(
       progress, width: width - colouredLetter(progress, padded: false).columns - 1)
     guard requestLetter.columns > 0 else { return [phaseSpan] }

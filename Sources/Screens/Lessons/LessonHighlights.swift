@@ -68,8 +68,10 @@ package struct LessonHighlights: Sendable {
     for target in targets {
       switch target {
       case .sent(let pattern):
-        // The diagram leaves out STATUS messages and state transfers, in every protocol.
-        if pattern.filter.kind?.role(in: .pbft) == .move { return true }
+        // The diagram leaves out STATUS messages and the like, in every protocol.
+        if let kind = pattern.filter.kind, kind.role(in: .pbft) == .move, !kind.transfersState {
+          return true
+        }
         isArrow = true
       case .replicas(_, .name), .replicas(_, .log), .replicas(_, .watermarks), .cluster,
         .inProtocol:

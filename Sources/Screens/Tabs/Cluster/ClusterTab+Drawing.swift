@@ -1,5 +1,6 @@
 internal import Cells
 internal import Evidence
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Simulation
@@ -195,12 +196,24 @@ extension ClusterDrawing {
     return line.highlighted(if: scene.highlights.includes(node: node))
   }
 
+  func hasAcceptedWrongResult(_ client: Client) -> Bool {
+    guard let reply = client.lastAcceptedReply else { return false }
+    return world.violations.contains {
+      $0.acceptedResult != nil && $0.request == RequestName(client.id, reply.timestamp)
+    }
+  }
+
+  /// Returns a text such as `has 1 of 2 replies`.
+  private func replyCountText(of client: Client) -> String {
+    let votes: VoteCount = world.replyVotes(at: client)
+    let needed: String = scene.omits(.neededVotes) ? "?" : "\(votes.requiredCount)"
+    return "has \(votes.receivedCount) of \(needed) \(client.isReading ? "read " : "")replies"
+  }
+
   private func clientStatusSpans(_ client: Client, isLong: Bool) -> [Span] {
     guard let request = client.outstandingRequest else {
       guard let reply = client.lastAcceptedReply else { return [Span("has sent nothing", .muted)] }
-      let isWrong: Bool = world.violations.contains {
-        $0.acceptedResult != nil && $0.request == RequestName(client.id, reply.timestamp)
-      }
+      let isWrong: Bool = hasAcceptedWrongResult(client)
       return [
         Span(isLong ? "got the result \"\(reply.result)\" " : "", Style(.client)),
         isWrong ? Span(text(glyphs.rejected), .fault) : Span(text(glyphs.done), .success),
@@ -208,9 +221,8 @@ extension ClusterDrawing {
     }
     return (world.proposedDigest(of: request).map { [scene.colouredLetter($0), " "] } ?? [])
       + [
-        Span(isLong ? "\(request.operation.text), " : "", Style(.client)),
-        scene.voteLabel(
-          world.replyVotes(at: client), width: .max, name: client.isReading ? "read replies" : nil),
+        Span(isLong ? "wants to \(request.operation.phrase), " : "", Style(.client)),
+        Span(replyCountText(of: client)),
         Span(world.hasOnlyDigests(at: client) ? " digests only" : "", Style(.notice)),
         Span(client.queue.isEmpty ? "" : " +\(client.queue.count) queued", .muted),
       ]

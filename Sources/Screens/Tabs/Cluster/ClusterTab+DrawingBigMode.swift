@@ -1,5 +1,6 @@
 internal import Cells
 internal import Evidence
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Simulation
@@ -104,7 +105,7 @@ extension ClusterDrawing {
             return [
               "  ", scene.colouredLetter(digest),
               Span(
-                requests.map { " \($0.client): \($0.operation.text)" }.joined(separator: ","),
+                requests.map { " \($0.client): \($0.operation.phrase)" }.joined(separator: ","),
                 Style(.client)),
             ]
           }

@@ -17,7 +17,8 @@ extension ClusterDrawing {
       whole.nodes = clients(of: whole, rows: clientRows) + world.machines.map(Principal.replica)
     }
     let (diagram, layout): (MessageDiagram, DiagramLayout) = drawing.fitted(
-      whole, in: region.inset(left: 1), clientRows: clientRows, nameWidth: replacesCards ? 25 : 14)
+      whole, in: region.inset(left: 1), clientRows: clientRows,
+      nameWidth: DiagramDrawing.laneLabelWidth)
     let plot: Region = region.inset(left: layout.plotRegion.x - region.x)
     let picture: ScreenPart = ScreenPart(
       "diagram", plot, hitTest: { drawing.target(at: $0, diagram, layout) }
@@ -74,64 +75,33 @@ extension ClusterDrawing {
     let area: Region = layout.labelRegion(.replica(id))
     return ScreenPart(isDetailed ? "\(id)" : "lane of \(id)", area, hitTest: { _ in .replica(id) })
     {
-      let lines: [[Span]] =
-        isDetailed ? laneLines(id, area.size) : [[scene.title(id, width: area.columns)]]
-      scene.putLines(&$0, lines, in: area)
+      let label: [Span] =
+        isDetailed
+        ? DiagramDrawing(scene: scene).laneLabel(of: id, scene.focusedSequence, width: area.columns)
+        : [scene.title(id, width: area.columns)]
+      scene.putLines(&$0, [label], in: area)
     }
   }
 
   private func clientLabel(_ client: Client, width: Int) -> [Span] {
-    let short: [Span] = clientLine(client, isLong: false)
-    guard client.outstandingRequest == nil, let reply = client.lastAcceptedReply else {
-      if world.hasOnlyDigests(at: client) {
-        return [short[0], Span("has digests only", Style(.notice))]
-      }
-      return firstFitting(width, [short, short.dropLast()])
+    let name: Span = scene.nameLabel(of: client.id)
+    let statuses: [[Span]]
+    if world.hasOnlyDigests(at: client) {
+      statuses = ["has digests only", "has digests"].map { [Span($0, Style(.notice))] }
+    } else if client.outstandingRequest != nil {
+      let count: Int = world.replyVotes(at: client).receivedCount
+      let replies: String = count == 1 ? "1 reply" : "\(count) replies"
+      statuses = (count == 0 ? ["waits"] : ["has \(replies)", replies]).map { [Span($0)] }
+    } else if let reply = client.lastAcceptedReply {
+      let isWrong: Bool = hasAcceptedWrongResult(client)
+      let style: Style = isWrong ? .fault : .success
+      let result: String = (isWrong ? "got wrong " : "got ") + quoted(reply.result)
+      statuses = [result, isWrong ? "is deceived" : "is answered"].map { [Span($0, style)] }
+    } else {
+      statuses = []
     }
-    let result: Span = Span("got \"\(reply.result)\" ", Style(.client))
-    return firstFitting(width, [[short[0], result] + short.dropFirst(), short])
-  }
-
-  /// Returns the role and the view, and below them the phase and the votes; the timer goes where it fits.
-  private func laneLines(_ id: ReplicaID, _ size: Size) -> [[Span]] {
-    let view: Span = scene.viewLabel(id, width: 0)
-    let title: [Span] = [scene.nameLabel(id, width: size.columns - view.columns - 1), " ", view]
-    guard !world.isCrashed(id) else { return [title] }
-    var timer: Span = scene.timerBar(id, width: 0)
-    if !timer.text.isEmpty { timer.text = " " + DiagramDrawing.timeoutMark + timer.text }
-    let timerRow: Int = title.columns + timer.columns <= size.columns ? 0 : 1
-    var lines: [[Span]] = [title, laneProgress(id, width: size.columns - timerRow * timer.columns)]
-    lines[timerRow] += [
-      Span("".leftAligned(size.columns - lines[timerRow].columns - timer.columns)), timer,
-    ]
-    return lines + (size.rows > 2 ? [scene.linkLabel(id, width: size.columns)] : [])
-  }
-
-  private func laneProgress(_ id: ReplicaID, width: Int) -> [Span] {
-    let n: SequenceNumber = scene.focusedSequence
-    if world.viewChangeVotes(at: id) != nil {
-      return [scene.replicaStatusLabel(n, at: id, width: width)]
-    }
-    // Letters get no padding, to leave room for the votes.
-    var line: [Span] = scene.phaseLine(n, at: id, width: width).map {
-      $0.style.emphasis.contains(.reverse) && !$0.text.trimmed.isEmpty
-        ? Span($0.text.trimmed, $0.style) : $0
-    }
-    let progress: SequenceProgress = world.progress(of: n, at: id)
-    guard scene.equivocatedRequests(at: n, by: id).isEmpty else { return line }
-    let voted: [Digest] = world.conflictingVotes(of: id, at: n).compactMap(\.self).uniqued()
-    guard voted.isEmpty else {
-      return ["votes for "]
-        + voted.map { [scene.colouredLetter($0, padded: false)] }.joined(separator: [" and "])
-    }
-    guard let votes = progress.votes else {
-      let detail: Span = scene.replicaStatusLabel(n, at: id, width: width - line.columns - 1)
-      return firstFitting(width, [line + [" ", detail], progress.detail == nil ? line : [detail]])
-    }
-    if progress.phase == .prePrepared, progress.detail == nil, progress.earlierView == nil {
-      line[line.count - 1].text = "pre-prep."
-    }
-    return line + [" ", scene.voteLabel(votes, width: width - line.columns - 1)]
+    let label: [Span] = firstFitting(width, (statuses + [[]]).map { [name] + $0 })
+    return label.highlighted(if: scene.highlights.includes(node: .client(client.id)))
   }
 }
 

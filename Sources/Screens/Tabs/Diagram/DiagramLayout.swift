@@ -27,8 +27,7 @@ struct DiagramLayout {
     headingRegion = top.inset(left: nameWidth)
     (namesRegion, plotRegion) = body.split(left: nameWidth)
     let lastClientRow: Int = max(min(clientRows, body.rows - replicaCount) - 1, 0)
-    // If the name column is wide enough, leave one extra row at the bottom for the last replica's
-    // phase label.
+    // If the name column is wide enough, leave one extra row at the bottom for a caption.
     let spacedRows: Int = body.rows - lastClientRow - (nameWidth > 6 ? 2 : 1)
     let spacing: Int = min(max(spacedRows / max(replicaCount - (clientRows == 0 ? 1 : 0), 1), 1), 8)
     // Two rows for each replica matter more than the gap below the clients.
@@ -73,12 +72,9 @@ struct DiagramLayout {
     return plotRegion.x + min(edges[index] + Int(offset.rounded()), last)
   }
 
-  /// Returns the rows beside a node's line that its label may take.
+  /// Returns the part of a node's row that its label takes.
   func labelRegion(_ node: Principal) -> Region {
-    let rows: Int = if case .client = node { 1 } else { rowSpacing }
-    return namesRegion.inset(top: (y(node) ?? namesRegion.endY) - namesRegion.y, right: 1).split(
-      top: rows
-    ).top
+    namesRegion.inset(right: 1).row((y(node) ?? namesRegion.endY) - namesRegion.y)
   }
 
   func y(_ node: Principal) -> Int? {

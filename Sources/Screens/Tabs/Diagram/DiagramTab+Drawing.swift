@@ -18,10 +18,9 @@ struct DiagramDrawing: Drawing {
     let (caption, area): (Region, Region) = region.inset(horizontally: 1).split(bottom: 1)
     func fittedDiagram() -> (MessageDiagram, DiagramLayout) {
       let diagram: MessageDiagram = shownDiagram
-      let isShortOfRows: Bool = 2 * (clientRowCount(diagram) + scene.totalReplicaCount) >= area.rows
       return fitted(
         diagram, in: area, clientRows: clientRowCount(diagram),
-        nameWidth: area.columns < 70 ? 7 : isShortOfRows ? 21 : 17)
+        nameWidth: area.columns < 70 ? 7 : Self.laneLabelWidth)
     }
     return ScreenPart(
       name, region,
@@ -85,7 +84,7 @@ struct DiagramDrawing: Drawing {
     for node in layout.nodes {
       let area: Region = layout.labelRegion(node)
       if case .replica(let id) = node {
-        scene.putLines(&buffer, replicaLabel(id, n, area.size), in: area)
+        scene.putLines(&buffer, [laneLabel(of: id, n, width: area.columns)], in: area)
       } else {
         let name: Span = Span("\(node)", Style(.client, .bold))
         scene.putLines(
@@ -107,37 +106,6 @@ struct DiagramDrawing: Drawing {
     }
     if let arrow { return .message(arrow.id) }
     return world.machines.first { layout.y(.replica($0)) == position.y }.map(ClickTarget.replica)
-  }
-
-  /// Returns the label beside a replica's timeline: its name and, if there is space, its status.
-  ///
-  /// `n` is the sequence number that the diagram shows, if any. A crashed replica gets no status.
-  private func replicaLabel(_ id: ReplicaID, _ n: SequenceNumber?, _ size: Size) -> [[Span]] {
-    guard size.columns >= 14, !world.isCrashed(id) else {
-      return [
-        [
-          scene.tab == .compare && !scene.isSelected(id)
-            ? scene.title(id, width: size.columns) : scene.nameLabel(id, width: size.columns)
-        ]
-      ]
-    }
-    let width: Int = size.rows > 1 ? size.columns : size.columns - 6
-    let phaseLabel: [Span] = scene.phaseLine(n ?? scene.focusedSequence, at: id, width: width)
-    let viewOrPhaseLabel: [Span] = n == nil ? [scene.viewLabel(id, width: width)] : phaseLabel
-    let name: Span = scene.nameLabel(id, width: size.rows > 1 ? size.columns : 5)
-    guard size.rows > 1 else {
-      return [
-        firstFitting(
-          size.columns,
-          [[name, Span("".leftAligned(6 - name.columns))] + viewOrPhaseLabel, [name]])
-      ]
-    }
-    return [[name], viewOrPhaseLabel]
-      + (n.map {
-        world.progress(of: $0, at: id).votes != nil
-          || !scene.equivocatedRequests(at: $0, by: id).isEmpty
-          ? [[scene.replicaStatusLabel($0, at: id, width: width)]] : []
-      } ?? [phaseLabel])
   }
 
   /// Describes the diagram as text: a title, then one line per message type and sender in each
@@ -172,9 +140,10 @@ struct DiagramDrawing: Drawing {
       let status: String =
         Self.statusesWithSymbols.first { $0.mark == arrow.status.category }?.word
         ?? (arrow.status.hasArrived ? "arrived" : "in flight")
+      let lateSuffix: String = arrow.status.hasArrived && diagram.isLate(arrow) ? " late" : ""
       let requestLabel: String =
         diagram.digestIfDisputed(of: arrow).map { " " + formatter.markedName(of: $0) } ?? ""
-      return "\(requestLabel)\(arrow.message.replySuffix) to \(arrow.to) \(status)"
+      return "\(requestLabel)\(arrow.message.replySuffix) to \(arrow.to) \(status)\(lateSuffix)"
     }
     return "\(first.message.kind.rawValue) from \(first.from):"
       + recipientTexts.joined(separator: ",")

@@ -33,7 +33,7 @@ extension DiagramDrawing {
   var foldMark: Unicode.Scalar { glyphs.isASCII ? "#" : glyphs.ellipsis }
 
   /// Returns the full line segment of an arrow; nil if the arrow is not drawn.
-  private func segment(
+  func segment(
     of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) -> Segment? {
     let selectedNode: Principal = .replica(voter)
@@ -46,10 +46,12 @@ extension DiagramDrawing {
     let horizontalRange: ClosedRange<Double> = diagram.span(of: arrow, on: display.diagramAxis)
     let startX: Int = layout.x(horizontalRange.lowerBound)
     // End one cell early, so that the arrowhead does not overlap the start of the recipient's
-    // outgoing arrows.
+    // outgoing arrows. An overtaken message ends one cell after that start.
+    let isOvertaken: Bool = display.diagramAxis == .phases && diagram.isOvertaken(arrow)
+    let endX: Int = layout.x(horizontalRange.upperBound) + (isOvertaken ? 1 : -1)
     return Segment(
       from: Position(x: startX, y: senderY),
-      to: Position(x: max(layout.x(horizontalRange.upperBound) - 1, startX), y: recipientY))
+      to: Position(x: min(max(endX, startX), layout.plotRegion.endX - 1), y: recipientY))
   }
 
   /// Returns the fraction of an arrow to draw, with a minimum so that a message just sent is
@@ -79,71 +81,127 @@ extension DiagramDrawing {
     }
   }
 
-  func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
-    // Symbols such as arrowheads are drawn on top of the lines. If two symbols share a cell, the
-    // one with the higher `rank` is shown.
-    var symbols: [(rank: Int, cell: Position, span: Span)] = []
-    // Where arrows cross, the last one drawn determines the colour. Draw two kinds last to keep
-    // them visible: messages for a conflicting request, and tentative replies, which cross the
-    // COMMITs.
-    func isDrawnLast(_ arrow: MessageDiagram.Arrow) -> Bool {
-      diagram.isConflicting(arrow) || arrow.message.replyKind == .tentative
-    }
-    let selectedMessageID: Int? = scene.tab == .compare ? nil : scene.selectedInFlightMessage?.id
-    for arrow in diagram.arrows.filter({ !isDrawnLast($0) }) + diagram.arrows.filter(isDrawnLast) {
+  /// An arrow as it appears at the displayed time.
+  private struct DrawnArrow {
+    let arrow: MessageDiagram.Arrow
+    let segment: Segment
+    let status: DeliveryStatus.Category
+    /// The part of `segment` that is drawn, from 0 to 1.
+    let extent: Double
+    let style: Style
+    let isFaint: Bool
+
+    var tip: Position { segment.cell(at: extent) }
+  }
+
+  /// A symbol on top of the lines; of two in one cell, the one with the higher rank is shown.
+  private typealias Symbol = (rank: Int, cell: Position, span: Span)
+
+  /// Returns whether an arrow stays behind the others, because nothing came of its message.
+  func isFaint(_ arrow: MessageDiagram.Arrow, in diagram: MessageDiagram) -> Bool {
+    let isUnused: Bool = diagram.isFaint(arrow) || arrow.status == .lost(.crashed)
+    return isUnused && !scene.highlights.includes(arrow)
+  }
+
+  /// Returns the arrows in drawing order; where they cross, the last one determines the colour.
+  private func drawnArrows(_ diagram: MessageDiagram, _ layout: DiagramLayout) -> [DrawnArrow] {
+    var ordinary: [DrawnArrow] = []
+    var onTop: [DrawnArrow] = []
+    var faint: [DrawnArrow] = []
+    for arrow in diagram.arrows {
       guard let segment = segment(of: arrow, diagram, layout) else { continue }
-      let conflictingDigest: Digest? = diagram.digestIfDisputed(of: arrow)
-      let (status, extent): (DeliveryStatus.Category, Double) = (
-        arrow.arrivalTime ?? .start > scene.now ? .inFlight : arrow.status.category,
-        drawnFraction(of: arrow, along: segment, in: diagram)
-      )
-      let arrowStyle: Style =
-        conflictingDigest.map { Style(scene.requestColour(of: $0)) }
-        ?? (diagram.hasPhaseColour(arrow) ? scene.style(arrow.message) : .plain)
-      let pattern: Segment.Pattern =
-        status == .lost ? .dotted : diagram.isConflicting(arrow) ? .dashed : .solid
-      buffer.draw(
-        segment, part: 0...extent, pattern, style: status == .rejected ? .fault : arrowStyle,
-        isASCII: glyphs.isASCII)
-      symbols.append((1, segment.start, Span(text(glyphs.received), arrowStyle)))
-      if arrow.followsTimeout {
-        symbols.append((3, segment.start, Span(Self.timeoutMark, Style(.notice, .bold))))
-      }
-      if case .reply(let reply) = arrow.message, reply.isDigest {
-        symbols.append((3, segment.start, Span(Scene.digestReplyMark, arrowStyle.bold)))
-      }
-      if status == .lost || status == .held || status == .rejected {
-        // Draw the rejection symbol slightly before the end of the arrow, because accepted messages
-        // may end in the same cell.
-        symbols.append(
-          (
-            4, segment.cell(at: status == .rejected ? 0.85 * extent : extent),
-            Span(text(scene.glyph(of: status)), scene.style(of: status, arrowStyle))
-          ))
-      } else if extent == 1, arrow.status.hasArrived {
-        let isForOtherRequest: Bool = arrow.isVoteForOtherRequest
-        symbols.append(
-          (
-            isForOtherRequest ? 1 : 2, segment.end,
-            Span(text(isForOtherRequest ? glyphs.notEqualSign : glyphs.arrowRight), arrowStyle)
-          ))
+      let isStillTravelling: Bool = arrow.arrivalTime ?? .start > scene.now
+      let drawn: DrawnArrow = DrawnArrow(
+        arrow: arrow, segment: segment,
+        status: isStillTravelling ? .inFlight : arrow.status.category,
+        extent: drawnFraction(of: arrow, along: segment, in: diagram),
+        style: style(of: arrow, in: diagram), isFaint: isFaint(arrow, in: diagram))
+      let crossesOthers: Bool =
+        diagram.isConflicting(arrow) || diagram.isLate(arrow)
+        || arrow.message.replyKind == .tentative
+      if drawn.isFaint {
+        faint.append(drawn)
+      } else if crossesOthers {
+        onTop.append(drawn)
       } else {
-        symbols.append(
-          (0, segment.cell(at: extent), Span(text(glyphs.delivery.inFlightMarker), arrowStyle)))
+        ordinary.append(drawn)
       }
-      if arrow.id == selectedMessageID {
+    }
+    // A faint line comes last, because it takes only the cells that the others have left free.
+    return ordinary + onTop + faint
+  }
+
+  private func style(of arrow: MessageDiagram.Arrow, in diagram: MessageDiagram) -> Style {
+    if let digest = diagram.digestIfDisputed(of: arrow) {
+      return Style(scene.requestColour(of: digest))
+    }
+    return diagram.hasPhaseColour(arrow) ? scene.style(arrow.message) : .plain
+  }
+
+  private func drawLine(_ buffer: inout CellBuffer, _ drawn: DrawnArrow, in diagram: MessageDiagram)
+  {
+    let isDotted: Bool = drawn.isFaint || drawn.status == .lost
+    let pattern: Segment.Pattern =
+      isDotted ? .dotted : diagram.isConflicting(drawn.arrow) ? .dashed : .solid
+    let style: Style = drawn.isFaint ? .muted : drawn.status == .rejected ? .fault : drawn.style
+    buffer.draw(
+      drawn.segment, part: 0...drawn.extent, pattern, style: style, isASCII: glyphs.isASCII,
+      isBehind: drawn.isFaint)
+  }
+
+  private func startSymbol(_ drawn: DrawnArrow) -> Symbol {
+    let cell: Position = drawn.segment.start
+    if case .reply(let reply) = drawn.arrow.message, reply.isDigest {
+      return (3, cell, Span(Scene.digestReplyMark, drawn.style.bold))
+    }
+    if drawn.arrow.followsTimeout {
+      return (3, cell, Span(Self.timeoutMark, Style(.notice, .bold)))
+    }
+    return (1, cell, .symbol(glyphs.received, drawn.style))
+  }
+
+  /// Returns nil for a faint arrow that has arrived, so that arrowheads mark what was used.
+  private func endSymbol(_ drawn: DrawnArrow) -> Symbol? {
+    if [.lost, .held, .rejected].contains(drawn.status) {
+      // A rejection is marked before the end, because accepted messages may end in the same cell.
+      let fraction: Double = drawn.status == .rejected ? 0.85 * drawn.extent : drawn.extent
+      let style: Style = scene.style(of: drawn.status, drawn.style)
+      return (4, drawn.segment.cell(at: fraction), .symbol(scene.glyph(of: drawn.status), style))
+    }
+    guard drawn.extent == 1, drawn.arrow.status.hasArrived else {
+      return (
+        0, drawn.tip, .symbol(glyphs.delivery.inFlightMarker, drawn.isFaint ? .muted : drawn.style)
+      )
+    }
+    if drawn.isFaint { return nil }
+    return drawn.arrow.isVoteForOtherRequest
+      ? (1, drawn.tip, .symbol(glyphs.notEqualSign, drawn.style))
+      : (2, drawn.tip, .symbol(glyphs.arrowRight, drawn.style))
+  }
+
+  private func letterSymbol(_ drawn: DrawnArrow, in diagram: MessageDiagram) -> Symbol? {
+    guard let digest = diagram.letteredDigest(of: drawn.arrow, in: settings.protocol) else {
+      return nil
+    }
+    // The letter leaves room for the mark of a message that has not been accepted.
+    let letter: Span = scene.colouredLetter(digest, padded: false)
+    let isRejected: Bool = drawn.status == .rejected
+    let shift: Int = letter.columns - (drawn.extent == 1 && !isRejected ? 1 : 0)
+    let cell: Position = isRejected ? drawn.segment.cell(at: 0.85) : drawn.tip
+    return (3, Position(x: max(cell.x - shift, drawn.segment.start.x), y: cell.y), letter)
+  }
+
+  func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
+    var symbols: [Symbol] = []
+    let selectedMessageID: Int? = scene.tab == .compare ? nil : scene.selectedInFlightMessage?.id
+    for drawn in drawnArrows(diagram, layout) {
+      drawLine(&buffer, drawn, in: diagram)
+      symbols.append(startSymbol(drawn))
+      if let end = endSymbol(drawn) { symbols.append(end) }
+      if let letter = letterSymbol(drawn, in: diagram) { symbols.append(letter) }
+      if drawn.arrow.id == selectedMessageID {
         symbols.append(
-          (
-            5, segment.cell(at: extent),
-            Span(text(glyphs.delivery.inFlightMarker), Style(.focus, .reverse))
-          ))
-      }
-      if let digest = diagram.letteredDigest(of: arrow, in: settings.protocol) {
-        // The letter leaves room for the mark of a message that has not been accepted.
-        let letter: Span = scene.colouredLetter(digest, padded: false)
-        let shift: Int = letter.columns - (extent == 1 && status != .rejected ? 1 : 0)
-        let cell: Position = segment.cell(at: status == .rejected ? 0.85 : extent)
-        symbols.append((3, Position(x: max(cell.x - shift, segment.start.x), y: cell.y), letter))
+          (5, drawn.tip, .symbol(glyphs.delivery.inFlightMarker, Style(.focus, .reverse))))
       }
     }
     for withheld in diagram.withheld {

@@ -34,6 +34,10 @@ extension DiagramDrawing {
         scene.colouredLetter(diagram.digests[1]), " (dashed)",
       ])
     }
+    if let late = lateMessagesText(diagram) { captionParts.append([Span(late, Style(.notice))]) }
+    if let transfer = stateTransferText(diagram) {
+      captionParts.append([Span(transfer, Style(.maintenanceMessage))])
+    }
     if showsOnlySelectedReplicaVotes {
       captionParts.append([Span("only votes to or from \(voter)", .muted)])
     }
@@ -77,6 +81,9 @@ extension DiagramDrawing {
         Span(Self.timeoutMark, Style(.notice, .bold)), Span(" = timeout", .muted),
       ])
     }
+    if diagram.arrows.contains(where: diagram.isFaint) {
+      captionParts.append([Span("dotted = not used", .muted)])
+    }
     if display.diagramAxis == .phases,
       diagram.columns.contains(where: { $0.content.waitingTime != nil })
     {
@@ -109,5 +116,31 @@ extension DiagramDrawing {
         Array(captionParts.prefix($0).joined(separator: ["   "]))
       }
     )
+  }
+
+  private func stateTransferText(_ diagram: MessageDiagram) -> String? {
+    let recipients: [Principal] = diagram.arrows.filter { $0.message.carriesState }.map(\.to)
+    guard !recipients.isEmpty else { return nil }
+    return "state transfer to " + recipients.uniqued().map(\.description).joinedAsList()
+  }
+
+  /// Says what the late messages have in common, because a long arrow is hard to follow back.
+  private func lateMessagesText(_ diagram: MessageDiagram) -> String? {
+    let late: [MessageDiagram.Arrow] = diagram.arrows.filter {
+      diagram.isLate($0) && $0.status != .lost(.crashed)
+    }
+    guard let first = late.first else { return nil }
+    let kind: Message.Kind = first.message.kind
+    let hasOneRecipient: Bool = late.allSatisfy { $0.to == first.to }
+    let hasOneSender: Bool = late.allSatisfy { $0.from == first.from }
+    let hasOneKind: Bool = late.allSatisfy { $0.message.kind == kind }
+    let name: String = late.count == 1 ? kind.rawValue : hasOneKind ? kind.pluralName : "messages"
+    let sender: String = hasOneSender ? " from \(first.from)" : ""
+    let recipient: String = hasOneRecipient ? " to \(first.to)" : ""
+    let nodes: [Principal] = late.flatMap { [$0.from, $0.to] }.uniqued()
+    let ends: String =
+      !hasOneSender && nodes.count == 2
+      ? " between \(nodes[0]) and \(nodes[1])" : sender + recipient
+    return ends.isEmpty && !hasOneKind ? nil : "late: \(name)\(ends)"
   }
 }

@@ -24,18 +24,22 @@ extension DiagramDrawing {
       toFit: width,
       keeping: whole.arrows.filter { $0.id == selectedID || scene.pointedItems.includes($0) }
     ) { content in
-      let known: Int = widths[content] ?? Self.width(of: shortHeading(content))
+      let known: Int = widths[content] ?? Self.width(of: shortHeading(content), over: content)
       widths[content] = known
       return known
     }
     layout.divide(
       into: zip(headings(of: diagram, width: width), diagram.columns).map {
-        (Self.width(of: $0), $1.kind != nil)
+        (Self.width(of: $0, over: $1.content), $1.kind != nil)
       })
     return (diagram, layout)
   }
 
-  private static func width(of heading: String) -> Int { max(heading.columns + 1, 2) }
+  /// Returns the least width of a column; a fold without a wait needs only the cell of its mark.
+  private static func width(of heading: String, over content: Content) -> Int {
+    if case .folded = content, heading.isEmpty { return 1 }
+    return max(heading.columns + 1, 2)
+  }
 
   private func shortHeading(_ content: Content) -> String {
     switch content {
@@ -52,10 +56,10 @@ extension DiagramDrawing {
     let long: [String] = zip(formatter.headings(of: diagram), diagram.columns).map {
       $1.kind == nil ? shortHeading($1.content) : $0
     }
-    guard case .wholeRequest = diagram.depictedPart, long.map(Self.width).reduce(0, +) > width
-    else {
-      return long
+    let longWidth: Int = zip(long, diagram.columns).reduce(0) {
+      $0 + Self.width(of: $1.0, over: $1.1.content)
     }
+    guard diagram.columnsFollowEvents, longWidth > width else { return long }
     return diagram.columns.map { shortHeading($0.content) }
   }
 

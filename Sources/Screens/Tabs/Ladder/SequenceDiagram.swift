@@ -103,7 +103,8 @@ extension LadderDrawing {
         &buffer, delivery.outcome, from: lanes.screenColumn(ofLane: senderLane),
         to: lanes.screenColumn(ofLane: delivery.target), y,
         width: lanes.laneSpacing, style: style, isNew: isFromCurrentStep,
-        showsArrivalTime: showsArrivalTimes)
+        arrivalTexts: arrivalTexts(
+          delivery.outcome, sentAt: diagramRow.time, showsTime: showsArrivalTimes))
     }
     for delivery in deliveries where delivery.outcome.category == .inFlight {
       guard let envelope = inFlight[delivery.copy.id] else { continue }
@@ -144,9 +145,21 @@ extension LadderDrawing {
       at: Position(x: left, y: y), length: right - left, glyph: glyph, style: style(diagramRow))
   }
 
+  /// Returns what stands beside the end of an arrow, longest first: its time, and whether it is late.
+  private func arrivalTexts(_ outcome: DeliveryOutcome, sentAt sendTime: Instant, showsTime: Bool)
+    -> [Span]
+  {
+    guard outcome.category.hasArrived, let arrival = outcome.state.arrivalTime else { return [] }
+    let times: [String] = showsTime ? [(outcome.time ?? arrival).roundedSecondsText] : []
+    guard arrival > sendTime + world.configuration.shortestWait else {
+      return times.map { Span($0, .muted) }
+    }
+    return (times.map { "late " + $0 } + ["late"]).map { Span($0, Style(.notice, .bold)) }
+  }
+
   private func drawArrowhead(
     _ buffer: inout CellBuffer, _ outcome: DeliveryOutcome, from start: Int, to end: Int, _ y: Int,
-    width: Int, style: Style, isNew: Bool, showsArrivalTime: Bool
+    width: Int, style: Style, isNew: Bool, arrivalTexts: [Span]
   ) {
     let pointsRight = end > start
     let statusJustChanged = outcome.step == world.step && !isNew
@@ -161,22 +174,15 @@ extension LadderDrawing {
         pointsRight
           ? glyphs.delivery.rightReorderingMark : glyphs.delivery.leftReorderingMark)
     }
-    let arrivalTimeText =
-      showsArrivalTime && outcome.category.hasArrived
-      ? outcome.time.map(\.roundedSecondsText) ?? "" : ""
-    // Keep the annotation short enough to leave at least one cell of the arrow visible.
-    let annotation = firstFitting(
-      width - 2,
+    let symbols: Span = Span(symbolText, arrowheadStyle)
+    let lastSymbol: Span = Span(String(symbolText.suffix(1)), arrowheadStyle)
+    let candidates: [[Span]] =
       pointsRight
-        ? [arrivalTimeText + symbolText, symbolText, String(symbolText.suffix(1))]
-        : [symbolText + arrivalTimeText, symbolText])
-    guard annotation.columns <= width - 2 else { return }
-    var column = pointsRight ? end - annotation.columns : end + 1
-    for scalar in annotation.unicodeScalars {
-      let isStatusSymbol = symbolText.unicodeScalars.contains(scalar)
-      buffer[column, y] = Cell(scalar, isStatusSymbol ? arrowheadStyle : .muted)
-      column += 1
-    }
+      ? arrivalTexts.map { [$0, symbols] } + [[symbols], [lastSymbol]]
+      : arrivalTexts.map { [symbols, $0] } + [[symbols]]
+    // Keep the annotation short enough to leave at least one cell of the arrow visible.
+    guard let annotation = candidates.first(where: { $0.columns <= width - 2 }) else { return }
+    buffer.put(annotation, at: Position(x: pointsRight ? end - annotation.columns : end + 1, y: y))
   }
 
   /// Draws a marker at an in-flight message's current position on its arrow during playback.

@@ -1,5 +1,6 @@
-internal import Evidence
 internal import Cells
+internal import Evidence
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Simulation
@@ -16,7 +17,7 @@ extension NetworkDrawing {
         } ?? [])
     }
     return switch envelope.message {
-    case .request(let request): [name, Span(": \(request.operation.text)", style)]
+    case .request(let request): [name, Span(": \(request.operation.phrase)", style)]
     case .reply(let reply) where !reply.isDigest:
       [name, Span(": \(quotedIfNeeded(reply.result))", style)]
     default: [name]

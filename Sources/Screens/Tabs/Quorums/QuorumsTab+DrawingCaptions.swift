@@ -101,7 +101,7 @@ extension QuorumsDrawing {
     guard let batch = table.batches.first(where: { $0.digest == digest }) else {
       return isLong ? "an unknown request" : "unknown"
     }
-    return batch.requests.map { isLong ? "\($0.operation.text) (\($0))" : "\($0)" }
+    return batch.requests.map { isLong ? "\($0.operation.phrase) (\($0))" : "\($0)" }
       .joined(separator: isLong ? ", " : "+")
   }
 }
