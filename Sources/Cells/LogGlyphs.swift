@@ -1,6 +1,6 @@
 /// The symbols of the log grid, each of which differs from the others without colour.
 package struct LogGlyphs: Hashable, Sendable {
-  /// Three bars that rise with the phase.
+  /// Three shapes that rise with the phase: a bar, a triangle and a block.
   package let proposed, prepared, committed: Unicode.Scalar
   package let gap, withheld, tentative, rolledBack, checkpointed, fetched: Unicode.Scalar
   package let stableCheckpoint, unstableCheckpoint: Unicode.Scalar
@@ -9,16 +9,18 @@ package struct LogGlyphs: Hashable, Sendable {
   package let heldBack: Unicode.Scalar
   /// The brackets around an entry that a VIEW-CHANGE reports as prepared.
   package let reportStart, reportEnd: Unicode.Scalar
+  /// Marks an entry that correct replicas have executed with different requests.
+  package let fork: Unicode.Scalar
 
   static let unicode: LogGlyphs = LogGlyphs(
-    proposed: "▂", prepared: "▄", committed: "▇", gap: "□", withheld: "◇", tentative: "≈",
-    rolledBack: "←", checkpointed: "░", fetched: "↓", stableCheckpoint: "●",
-    unstableCheckpoint: "○", times: "×", heldBack: "■", reportStart: "‹", reportEnd: "›")
+    proposed: "▂", prepared: "◢", committed: "▇", gap: "□", withheld: "◇", tentative: "≈",
+    rolledBack: "←", checkpointed: "░", fetched: "↓", stableCheckpoint: "▼",
+    unstableCheckpoint: "▽", times: "×", heldBack: "■", reportStart: "‹", reportEnd: "›", fork: "!")
 
   static let ascii: LogGlyphs = LogGlyphs(
     proposed: "_", prepared: "=", committed: "#", gap: "%", withheld: "/", tentative: "^",
     rolledBack: "<", checkpointed: ":", fetched: "v", stableCheckpoint: "@",
-    unstableCheckpoint: "o", times: "&", heldBack: "|", reportStart: "{", reportEnd: "}")
+    unstableCheckpoint: "o", times: "&", heldBack: "|", reportStart: "{", reportEnd: "}", fork: "x")
 }
 
 extension Glyphs {

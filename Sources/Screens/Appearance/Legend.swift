@@ -42,17 +42,15 @@ struct LegendDrawing: Drawing {
         "the visible part of a list, or the filled part of a bar"
       ),
       (Span.symbol(glyphs.barUnfilled), "the unfilled part of a bar"),
-      (Span.symbol(glyphs.marginBar, Style(.lesson)), "lesson text"),
+      (Span.symbol(glyphs.marginBar, Style(.lesson)), "a lesson's text or an outcome"),
       (Span.symbol(glyphs.ellipsis), "truncated text"),
     ]
   }
 
   private var timelineEntries: [(mark: Span, meaning: String)] {
     let symbolMeanings: [(TimelineMark, String)] = [
-      (.currentStep, "the current step"), (.viewEntered(1), "view 1 starts"),
-      (.viewChange, "a view change is in progress"),
-      (.fault, "a fault is injected or repaired"),
-      (.checkpoint, "a stable checkpoint"), (.note, "a note"),
+      (.currentStep, "the current step"), (.fault, "a fault is injected or repaired"),
+      (.note, "a note"),
       (.violation, "an invariant is violated"),
       (.fork, "another branch starts"),
     ]

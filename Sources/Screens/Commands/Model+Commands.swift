@@ -233,7 +233,7 @@ extension Model {
       preferences.speed = Speed.allCases.first { $0.label == speedLabel } ?? preferences.speed
     case .setOption(.ascii, let isOn): preferences.glyphs = isOn ? .ascii : .unicode
     case .setOption(.motion, let isOn): preferences.showsAnimations = isOn
-    case .setOption(.details, let isOn): display.wantsDetails = isOn
+    case .setOption(.details, let isOn): display.showsDetails = isOn
     case .setOption(.mouse, let isOn):
       if isOn != preferences.capturesMouse { return closePromptAndPerform(.toggleMouse) }
     }

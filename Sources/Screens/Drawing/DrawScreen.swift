@@ -31,25 +31,34 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
   let footer = FooterDrawing(
     scene: scene, selection: selection, offeredActions: model.offeredActions,
     model: model)
-  let headerAndFooterParts: [ScreenPart] = [
-    HeaderDrawing(
-      scene: displayedScene, protocolsWithViolations: compareTab?.protocolsWithViolations ?? []
-    )
-    .screenPart(
-      screen.header),
-    TabBarDrawing(scene: scene).screenPart(screen.tabBar, named: "pages"),
-    TimelineRowDrawing(scene: scene).screenPart(screen.timeline, named: "timeline"),
-    footer.screenPart(screen.footer, named: "footer"),
-  ]
-  let titleAndFooterParts: [ScreenPart] = [
-    HeaderDrawing(scene: scene).lessonTitlePart(screen.header),
-    footer.screenPart(screen.footer, named: "footer"),
-  ]
   let commentary = CommentaryDrawing(
     scene: displayedScene, notice: model.notice, progressNotice: model.workQueue.progress,
     spaceJob: model.spaceJob)
-  let auxiliaryPanes: [ScreenPart] = [
-    ScreenPart("lesson", body.lesson) { LessonDrawing(scene: scene).drawLesson(&$0, body.lesson) },
+  let textArea: TextArea = TextArea(scene, commentary, body)
+  var parts: [ScreenPart] = []
+  if scene.omitsDetails {
+    parts.append(HeaderDrawing(scene: scene).lessonTitlePart(screen.header))
+  } else {
+    let header: HeaderDrawing = HeaderDrawing(
+      scene: displayedScene, protocolsWithViolations: compareTab?.protocolsWithViolations ?? [])
+    parts.append(header.screenPart(screen.header))
+    parts.append(TabBarDrawing(scene: scene).screenPart(screen.tabBar, named: "pages"))
+    if !textArea.coversTimeline {
+      parts.append(TimelineRowDrawing(scene: scene).screenPart(screen.timeline, named: "timeline"))
+    }
+  }
+  parts.append(footer.screenPart(screen.footer, named: "footer"))
+  parts +=
+    OutcomeQuorums(scene, in: body.tabContent)?.partsIfShown(body)
+    ?? model.tabs[model.tab].parts(displayedScene, body)
+  parts += auxiliaryParts(scene, body) + textArea.parts
+  if model.isTabCovered { parts.append(overlayPart(model, scene, in: body.tabArea)) }
+  return parts
+}
+
+/// Returns the quorums that a lesson points at, and the watched values.
+private func auxiliaryParts(_ scene: Scene, _ body: BodyLayout) -> [ScreenPart] {
+  [
     ScreenPart("overlap", body.overlap) {
       $0.fill(body.overlap)
       let region: Region = body.overlap.inset(horizontally: 1)
@@ -59,19 +68,13 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
       WatchDrawing(scene: scene).drawWatchExpressions(&$0, body.watchExpressions)
     },
   ]
-  let (windowArea, commentaryArea): (Region, Region) = body.regionsOfWindowAndCommentary(
-    extraWindowRows: (model.window as? OutcomeWindow)?.missingRows(in: body.tabArea, scene) ?? 0)
-  let overlay: ScreenPart = ScreenPart(
-    "window", windowArea, isOverlay: true, hitTest: { _ in .window }
-  ) {
-    if let window = model.window { return window.draw(&$0, windowArea, scene) }
-    PromptDrawing(model, scene).drawPrompt(&$0, body.tabArea)
+}
+
+private func overlayPart(_ model: Model, _ scene: Scene, in region: Region) -> ScreenPart {
+  ScreenPart("window", region, isOverlay: true, hitTest: { _ in .window }) {
+    if let window = model.window { return window.draw(&$0, region, scene) }
+    PromptDrawing(model, scene).drawPrompt(&$0, region)
   }
-  return (scene.omitsDetails ? titleAndFooterParts : headerAndFooterParts)
-    + model.tabs[model.tab].parts(displayedScene, body)
-    + auxiliaryPanes
-    + commentary.parts(body, in: commentaryArea)
-    + (model.overlay == nil ? [] : [overlay])
 }
 
 /// The smallest screen on which the tabs are usable in the normal layout.

@@ -75,7 +75,8 @@ struct OverlapDrawing: Drawing {
   }
 
   /// Returns the picture with labels beside the rows if they fit, and else with numbered rows.
-  func lines(width: Int) -> [[Span]] {
+  func lines(width: Int, hasConclusion: Bool = true) -> [[Span]] {
+    let conclusion: [Span] = hasConclusion ? conclusion : []
     func padded(_ span: Span, _ width: Int) -> [Span] {
       [span, Span("".leftAligned(width - span.columns))]
     }

@@ -88,11 +88,11 @@ extension Scene {
       world.activeFaults(of: id).map { $0.label == FaultKind.byHand.keyword ? "faulty" : $0.label }
       + (world.hasTwin(id) ? ["two copies"] : [])
     if let first = faultNames.first {
-      let shortFaultText: String =
-        faultNames.count > 1 ? "\(first) +\(faultNames.count - 1)" : first
-      return [faultNames.joined(separator: ", "), shortFaultText, "faulty"].map { $0.uppercased() }
+      // A fault has one name everywhere; where that does not fit, the symbol stands alone.
+      let shortText: String = faultNames.count > 1 ? "\(faultNames.count) faults" : first
+      return [faultNames.joined(separator: ", "), shortText].map { $0.uppercased() }
     }
-    if world.isFaulty(id) { return ["counts as faulty", "faulty"] }
+    if world.isFaulty(id) { return ["faulty"] }
     if omitsRoles { return [] }
     let role: String = world.summary(of: id).role
     guard let replica = world.pbftReplica(id) else { return [role] }

@@ -23,6 +23,7 @@ final class Scene: SharedState {
   let scenarioLibrary: ScenarioLibrary
   /// Cached results of scanning the simulation's history.
   private(set) var historyCache: HistoryLookupCache
+  let openOutcome: OpenOutcome?
   let glyphs: Glyphs
   /// Whether to highlight the selected replica.
   ///
@@ -50,6 +51,9 @@ final class Scene: SharedState {
   private(set) lazy var highlights: LessonHighlights =
     teachingAids.checkedHighlight.map { LessonHighlights([$0], in: world) } ?? pointedItems
 
+  private(set) lazy var narration: Narration? = LessonDrawing(scene: self).narration
+  private(set) lazy var mainText: MainText = currentMainText
+  private(set) lazy var lessonPanel: LessonPanel? = narration.map { LessonPanel($0, in: self) }
   private(set) lazy var overview: Diagnosis = diagnosis(.overview)
   private(set) lazy var statusResponseIDs: Set<Int> = history.statusResponseIDs
   private(set) lazy var logGrid: LogGrid = LogGrid(world)
@@ -86,6 +90,7 @@ final class Scene: SharedState {
       state.cursor, state.teachingAids, state.scenarioLibrary, state.historyCache
     )
     (glyphs, self.highlightsSelectedReplica) = (preferences.glyphs, highlightsSelectedReplica)
+    openOutcome = state.openOutcome
     if let requestLabels { formatter.labelledDigests = requestLabels }
     guard let comparedSimulation else { return }
     (historyCache.messages, historyCache.previousWorld) = (

@@ -49,15 +49,17 @@ struct TimelineBar: Hashable {
 /// Each cell of the bar shows at most one symbol. The cases are listed from lowest to highest
 /// priority; an event has a low priority if the user can find it in other ways.
 enum TimelineMark: Hashable {
-  case checkpoint, viewChange, fork
-  /// A view with this number began.
+  case fork
+  /// This view began.
   ///
   /// If several views began within one cell of the bar, this is the last of them.
-  case viewEntered(Int)
+  case viewEntered(View)
   case note, fault, violation, currentStep
+
+  var isView: Bool { if case .viewEntered = self { true } else { false } }
 }
 
-/// Chooses the symbols (for faults, views, checkpoints and so on) to draw on the timeline bar of
+/// Chooses the symbols (for faults, views, notes and so on) to draw on the timeline bar of
 /// one history branch.
 struct TimelineMarkSelector {
   let history: History
@@ -81,13 +83,9 @@ struct TimelineMarkSelector {
     if eventCategories.contains(.fault) { return .fault }
     if Self.hasOverlap(noteSteps, with: steps) { return .note }
     if eventCategories.contains(.view), let view = history.viewEntered(in: steps, along: segments) {
-      return .viewEntered(view.numberInEpoch)
+      return .viewEntered(view)
     }
-    if Self.hasOverlap(forkSteps, with: steps) { return .fork }
-    if eventCategories.contains(.viewChange) { return .viewChange }
-    // Omit checkpoints if a cell covers over 100 steps, because nearly every cell would then have
-    // the mark.
-    return eventCategories.contains(.checkpoint) && steps.count <= 100 ? .checkpoint : nil
+    return Self.hasOverlap(forkSteps, with: steps) ? .fork : nil
   }
 
   /// Whether any step in the sorted array lies within `steps`.

@@ -7,24 +7,24 @@ internal import Simulation
 /// Draws the commentary below the current tab: the last event, what the cluster is waiting for, and
 /// notices.
 ///
-/// No window covers the commentary, but a tall outcome may take all but one of its rows.
+/// No window covers the commentary. A lesson's stop or an outcome replaces all of it but a notice.
 struct CommentaryDrawing: Drawing {
   let scene: Scene
   var notice: Notice?
   var progressNotice: Notice?
   var spaceJob: SpaceJob?
 
-  /// Returns the two screen areas to draw: the row for the next event, and the commentary rows.
-  func parts(_ layout: BodyLayout, in area: Region) -> [ScreenPart] {
+  func parts(in area: Region, nextEventRegion: Region) -> [ScreenPart] {
     [
-      ScreenPart("next", layout.nextEvent) {
-        guard layout.nextEvent.rows > 0 else { return }
+      ScreenPart("next", nextEventRegion) {
+        guard nextEventRegion.rows > 0 else { return }
         let nextEventText: String = firstFitting(
-          layout.nextEvent.columns - Scene.labelColumnWidth - 2,
+          nextEventRegion.columns - Scene.labelColumnWidth - 2,
           nextEventTexts(hasHint: allowsHintInNextEventRow))
-        scene.drawLabelledText(&$0, layout.nextEvent, "next", [Span(nextEventText, .muted)])
+        scene.drawLabelledText(&$0, nextEventRegion, "next", [Span(nextEventText, .muted)])
       },
       ScreenPart("commentary", area) {
+        guard area.rows > 0 else { return }
         let region: Region = area.inset(horizontally: 1)
         let lines: [[Span]] = commentaryLines(region.size)
         scene.putLines(&$0, lines, in: region.split(bottom: lines.count).bottom)
@@ -32,10 +32,21 @@ struct CommentaryDrawing: Drawing {
     ]
   }
 
+  func noticeRowCount(_ columns: Int) -> Int { noticeSpans(columns).wrapped(width: columns).count }
+
+  private var showsEvents: Bool {
+    switch scene.mainText {
+    case .events: true
+    case .instruction: !scene.isAtLatestStop || scene.teachingAids.tour != nil
+    case .stop, .outcome: false
+    }
+  }
+
   /// Returns the lines of text that fit into `size`.
   ///
-  /// When space is short, the status message has priority. Next come an invariant violation, the
-  /// user's note, the last event, and what the cluster is waiting for.
+  /// When space is short, a notice has priority. Next come an invariant violation, the user's note,
+  /// the last event, and what the cluster is waiting for. Only the first of a notice, a violation
+  /// and the last event is bold.
   private func commentaryLines(_ size: Size) -> [[Span]] {
     var freeRows: Int = size.rows
     func allocateRows(_ spans: [Span], leaving reservedRows: Int = 0) -> [[Span]] {
@@ -45,46 +56,52 @@ struct CommentaryDrawing: Drawing {
       return lines
     }
     let noticeLines: [[Span]] = allocateRows(noticeSpans(size.columns))
-    if scene.omitsDetails { return noticeLines }
-    // Truncate the invariant violation and the user's note so that, if possible, one row remains
-    // for the last event.
-    let lastEventWordings: [[Span]] = headlineTexts.map { stopLabel + [Span($0, .plain.bold)] }
-    let isSummary: Bool = scene.shownRound != nil || scene.playback.headline != nil
-    let eventRows: Int =
-      isSummary && lastEventWordings[0].columns > size.columns
-      ? max(lastEventWordings[lastEventWordings.count - 1].wrapped(width: size.columns).count, 2)
-      : 1
-    let violationAndNoteLines: [[Span]] =
-      allocateRows(violationSpans, leaving: eventRows) + allocateRows(noteSpans, leaving: eventRows)
+    guard showsEvents, !scene.omitsDetails else { return allocateRows(noteSpans) + noticeLines }
+    let mayBeBold: Bool = scene.mainText == .events && noticeLines.isEmpty
+    let violation: [Span] = violationSpans(isBold: mayBeBold)
+    let eventStyle: Style = mayBeBold && violation.isEmpty ? .plain.bold : .plain
+    let eventWordings: [[Span]] = headlineTexts.map { stopLabel + [Span($0, eventStyle)] }
+    // Truncate the violation and the note so that, if possible, the last event keeps its rows.
+    let eventRows: Int = leastRowCount(of: eventWordings, columns: size.columns)
+    var lines: [[Span]] = allocateRows(violation, leaving: eventRows)
+    lines += allocateRows(noteSpans, leaving: eventRows)
     // The last event and the wait reason may both say how many votes are needed.
-    if scene.omits(.neededVotes) { return noticeLines + violationAndNoteLines }
-    // The wait reason says what the cluster is waiting for. Hide it if the View change tab already
-    // shows it, or if it could give away the answer to a lesson's question.
-    let tabShowsWaitReason: Bool =
-      scene.tab == .viewChange && world.clusterView.isChanging
-    let showsWaitReason: Bool =
-      scene.activeQuestion?.isRevealed != false && !tabShowsWaitReason
-      && !scene.isJustBeforeQuestion
-    let maxEventRows: Int = max(freeRows - (showsWaitReason ? 1 : 0), min(eventRows, freeRows), 1)
-    let skippedEventsSuffix: [Span] =
-      scene.playback.skippedEventCount == 0
-      ? [] : [Span(" (\(scene.playback.skippedEventCount) skipped)", .muted)]
-    let lastEventSentence: [Span] =
-      lastEventWordings.first {
-        ($0 + skippedEventsSuffix).wrapped(width: size.columns).count <= maxEventRows
-      } ?? lastEventWordings.last
-      ?? []
-    let hasSpareRow: Bool =
-      scene.playback.skippedEventCount > 0
-      && lastEventSentence.wrapped(width: size.columns).count < maxEventRows
-    let eventLines: [[Span]] =
-      hasSpareRow
-      ? allocateRows([Span("(\(scene.playback.skippedEventsText))", .muted)])
-        + allocateRows(lastEventSentence)
-      : allocateRows(lastEventSentence + skippedEventsSuffix)
-    return noticeLines + violationAndNoteLines + eventLines
-      + (showsWaitReason && freeRows > 0
-        ? waitingRows(size.columns, atMost: freeRows).flatMap { allocateRows([Span($0)]) } : [])
+    if scene.omits(.neededVotes) { return lines + noticeLines }
+    let showsWaitingLine: Bool = noticeLines.isEmpty && allowsWaitingLine
+    let wantedRows: Int = scene.tab == .viewChange ? 1 : freeRows - (showsWaitingLine ? 1 : 0)
+    let eventSize: Size = Size(
+      columns: size.columns, rows: max(wantedRows, min(eventRows, freeRows), 1))
+    lines += eventParagraphs(eventWordings, in: eventSize).flatMap { allocateRows($0) }
+    if showsWaitingLine, freeRows > 0 {
+      lines += waitingRows(size.columns, atMost: freeRows).flatMap { allocateRows([Span($0)]) }
+    }
+    return lines + noticeLines
+  }
+
+  /// A summary of several events gets two rows or more; a single event has a wording for one.
+  private func leastRowCount(of wordings: [[Span]], columns: Int) -> Int {
+    guard scene.showsSummaryOfEvents, wordings[0].columns > columns else { return 1 }
+    return max(wordings[wordings.count - 1].wrapped(width: columns).count, 2)
+  }
+
+  /// The View change tab says itself what is awaited, and the line could give away an answer.
+  private var allowsWaitingLine: Bool {
+    let hasOpenQuestion: Bool = scene.activeQuestion?.isRevealed == false
+    return scene.tab != .viewChange && !hasOpenQuestion && !scene.isJustBeforeQuestion
+  }
+
+  /// Returns the fullest wording of the last event that fits, and the number of skipped events.
+  private func eventParagraphs(_ wordings: [[Span]], in size: Size) -> [[Span]] {
+    let skippedCount: Int = scene.playback.skippedEventCount
+    let suffix: [Span] = skippedCount == 0 ? [] : [Span(" (\(skippedCount) skipped)", .muted)]
+    let fitting: [Span]? = wordings.first {
+      ($0 + suffix).wrapped(width: size.columns).count <= size.rows
+    }
+    let sentence: [Span] = fitting ?? wordings.last ?? []
+    guard skippedCount > 0, sentence.wrapped(width: size.columns).count < size.rows else {
+      return [sentence + suffix]
+    }
+    return [[Span("(\(scene.playback.skippedEventsText))", .muted)], sentence]
   }
 
   /// Returns the fullest waiting line that fits, with the cause on a row of its own if necessary.
@@ -108,12 +125,12 @@ struct CommentaryDrawing: Drawing {
   /// - The progress of a search through the history.
   /// - While paused, the recorded command that the next step will replay.
   private func noticeSpans(_ columns: Int) -> [Span] {
-    guard let notice = progressNotice ?? notice else {
-      return scene.historyCache.scannedUpToStep.map {
-        [Span("searching the history: step \($0) of \(history.step)", Style(.notice))]
+    guard let notice = progressNotice ?? notice, !notice.repeatsEvent else {
+      if let step = scene.historyCache.scannedUpToStep {
+        return [Span("searching the history: step \(step) of \(history.step)", Style(.notice))]
       }
-        ?? (scene.isRunning || scene.upcomingCommand == nil
-          ? [] : [Span(firstFitting(columns, upcomingCommandTexts), Style(.notice))])
+      guard showsEvents, !scene.isRunning, scene.upcomingCommand != nil else { return [] }
+      return [Span(firstFitting(columns, upcomingCommandTexts), Style(.notice))]
     }
     let errorPrefix: String = notice.isError ? "\(text(glyphs.rejected)) " : ""
     let noticeText: String =
@@ -122,37 +139,40 @@ struct CommentaryDrawing: Drawing {
   }
 
   /// The counter of an answer's stops, in the style of a lesson's.
-  private var stopLabel: [Span] {
+  var stopLabel: [Span] {
     guard let answer = scene.teachingAids.answer, answer.stops[answer.index].step == history.step
     else { return [] }
-    return [Span(answer.progressLabel + " ", Style(.lesson))]
+    return [Span(answer.progressLabel + " ", .muted)]
   }
 
   private var noteSpans: [Span] { spans(ofNote: history.note(at: history.step)) }
 
   private func spans(ofNote note: String?) -> [Span] {
     note.map {
-      [Span("note  ", .label), Span("\"\($0.onOneLine)\"", Style(.lesson))]
+      [Span("note  ", .label), Span("\"\($0.onOneLine)\"")]
     } ?? []
   }
 
-  private var violationSpans: [Span] {
-    world.gravestViolation.map { [Span(formatter.sentence($0), .fault)] } ?? []
+  private func violationSpans(isBold: Bool) -> [Span] {
+    world.gravestViolation.map { [Span(formatter.sentence($0), isBold ? .fault : Style(.notice))] }
+      ?? []
   }
 
-  /// Returns the number of rows to keep for an invariant violation and the user's note.
+  /// Returns the number of rows to keep for the user's note.
   ///
   /// Outside lessons it is the same at every step, so that the tab above stays in place.
-  func violationAndNoteRowCount(_ columns: Int) -> Int {
-    guard scene.isInLesson else {
-      let longestNote: String? = history.branches.lazy.flatMap(\.notes).map(\.text).max {
-        $0.utf8.count < $1.utf8.count
-      }
-      return max(
-        spans(ofNote: longestNote).wrapped(width: columns - 2).count,
-        display.size.rows >= 40 ? 2 : 0)
+  func noteRowCount(_ columns: Int) -> Int {
+    guard !scene.isInLesson else { return noteSpans.wrapped(width: columns - 2).count }
+    let longestNote: String? = history.branches.lazy.flatMap(\.notes).map(\.text).max {
+      $0.utf8.count < $1.utf8.count
     }
-    return violationSpans.wrapped(width: columns - 2).count
-      + noteSpans.wrapped(width: columns - 2).count
+    let noteRows: Int = spans(ofNote: longestNote).wrapped(width: columns - 2).count
+    // A tall screen keeps room for a violation.
+    return max(noteRows, display.size.rows >= 40 ? 2 : 0)
   }
+}
+
+extension SharedState {
+  /// Whether the event line sums up a round or a stretch of a run, instead of one event.
+  var showsSummaryOfEvents: Bool { shownRound != nil || playback.headline != nil }
 }

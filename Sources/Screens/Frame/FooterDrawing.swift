@@ -96,7 +96,29 @@ struct FooterDrawing: ClickableDrawing {
     {
       hints[first].label += " " + selection.name
     }
+    addOutcomeHints(to: &hints, ranking)
     return [question].compactMap(\.self) + hints
+  }
+
+  /// Adds the keys of an outcome's caption; only a remedy and the quorums displace other hints.
+  private func addOutcomeHints(to hints: inout [FooterHint], _ ranking: FooterRanking) {
+    guard let shown = scene.openOutcome?.shown, !model.isTabCovered else { return }
+    let place: Int = ranking.placeOfOutcome
+    var urgent: [FooterHint] = []
+    if let quorums = OutcomeQuorums(scene, in: BodyLayout(scene).tabContent) {
+      let picture: String = [.cluster, .diagram].contains(scene.tab) ? "diagram" : "back"
+      urgent.append(
+        FooterHint(.swapQuorums, key: "/", quorums.isShown ? picture : "quorums", at: place))
+    }
+    let enterKey: String = scene.keyLabel(.actionsMenu)
+    if shown.remedy.isEmpty {
+      let hint: FooterHint = FooterHint(
+        .listTurningPoints, key: enterKey, "turning points", at: place)
+      hints.insert(hint, at: min(FooterRanking.essentialCountForOutcome, hints.count))
+    } else {
+      urgent.append(FooterHint(.listTurningPoints, key: enterKey, "remedy", at: place))
+    }
+    hints.insert(contentsOf: urgent, at: min(FooterRanking.urgentCountForOutcome, hints.count))
   }
 
   private func keyLabel(of binding: KeyBinding) -> String {

@@ -21,6 +21,11 @@ struct FooterRanking {
     .undo, .startOver, .other,
   ]
 
+  /// While an outcome is open, the keys that run, explain and undo come before all others.
+  static let urgentCountForOutcome: Int = 3
+  /// The keys that start over and open the What if menu come next.
+  static let essentialCountForOutcome: Int = 5
+
   private let isNodeSelected: Bool
   private let isInMessageList: Bool
   /// The kinds, most important first.
@@ -60,6 +65,9 @@ struct FooterRanking {
   func place(of binding: KeyBinding) -> Int {
     Self.fromLeftToRight.prefix { $0 != kind(of: binding) }.count
   }
+
+  /// The place of the keys that act on an open outcome.
+  var placeOfOutcome: Int { Self.fromLeftToRight.prefix { $0 != .outcome }.count }
 
   private func priority(of binding: KeyBinding) -> Int {
     // On a selection, the keys that act come before the menu that lists them.

@@ -12,6 +12,9 @@ struct HeaderDrawing: Drawing {
   /// The protocols on the Compare tab whose simulations have violated an invariant.
   var protocolsWithViolations: [ReplicationProtocol] = []
 
+  /// The room for the view, the primary, the time and the word for running or pausing.
+  private static let usualLeftWidth: Int = 42
+
   func screenPart(_ region: Region) -> ScreenPart {
     ScreenPart("header", region, hitTest: { target(at: $0, region) }) { drawHeader(&$0, region) }
   }
@@ -92,35 +95,37 @@ struct HeaderDrawing: Drawing {
     let playbackLabel: Span = playbackLabel
     let essentialItems: [Span] = [view, primary, time]
     let sizeLabelCandidates: [Span] = clusterSizeLabels.map { item($0, .members) }
-    // If the cluster can be reconfigured, keep its membership visible even in a narrow header.
-    let candidatesWithClusterSize: [[Span]] =
-      !world.settings.isReconfigurable && !scene.pointedItems.includes(.cluster(.members))
-      ? []
-      : sizeLabelCandidates.map { [$0] + essentialItems + [playbackLabel] }
-        + sizeLabelCandidates.map { [$0] + essentialItems }
-        + [[sizeLabelCandidates[sizeLabelCandidates.count - 1], shortView]]
-    // The logs also mark the primary, but nothing else says in which direction the run goes.
-    let candidatesOfRun: [[Span]] =
-      scene.isRunning ? [[view, time, playbackLabel], [shortView, playbackLabel]] : []
-    let candidates: [[Span]] =
-      [
-        [item("PBFTScope"), sizeLabelCandidates[0]] + essentialItems + [playbackLabel],
-        [sizeLabelCandidates[0]] + essentialItems + [playbackLabel],
-      ]
-      + candidatesWithClusterSize + [essentialItems + [playbackLabel]] + candidatesOfRun
-      + [essentialItems, [view, primary], [shortView, time], [shortView]]
+    // During and after a reconfiguration, keep the membership visible even in a narrow header.
+    let keepsSize: Bool = showsEpoch || scene.pointedItems.includes(.cluster(.members))
+    var candidates: [[Span]] = [
+      [item("PBFTScope"), sizeLabelCandidates[0]] + essentialItems,
+      [sizeLabelCandidates[0]] + essentialItems,
+    ]
+    if keepsSize {
+      for rest in [essentialItems, [view, time], [shortView]] {
+        candidates += sizeLabelCandidates.map { [$0] + rest }
+      }
+    }
+    // The logs also mark the primary, but nothing else says whether the cluster runs.
+    candidates += [essentialItems, [view, time], [shortView, time], [view], [shortView], []]
+    candidates = candidates.map { $0 + [playbackLabel] }
     let fittingItems = candidates.first { $0.reduce(0) { $0 + $1.columns + 2 } <= availableWidth }
     return fittingItems ?? candidates[candidates.count - 1]
   }
 
+  /// Whether the members have changed or are changing, or a lesson is about to change them.
+  private var showsEpoch: Bool {
+    world.members.epoch > 0 || world.pendingMembers != nil || settings.spare > 0 && scene.isInLesson
+  }
+
   /// Alternative labels for the cluster size, such as `4 replicas`, from most to least detailed.
   ///
-  /// If the cluster can be reconfigured, the labels also show the epoch number and any pending
+  /// With a reconfiguration, the labels also show the epoch number and any pending
   /// membership change.
   var clusterSizeLabels: [String] {
     let count: Int = scene.cluster.replicaCount
     let sizeText: String = "\(count) replicas"
-    guard world.settings.isReconfigurable else { return [sizeText] }
+    guard showsEpoch else { return [sizeText] }
     let epoch = world.members.epoch
     guard let nextMembers = world.pendingMembers else {
       return ["epoch \(epoch), \(sizeText)", "e\(epoch) \(sizeText)", "e\(epoch) n=\(count)"]
@@ -154,7 +159,8 @@ struct HeaderDrawing: Drawing {
   /// The wording is shortened to leave room for the left side. Network faults are abbreviated if
   /// necessary, but never omitted.
   func faultStatusSpans(_ columns: Int) -> [Span] {
-    let leftSideWidth = 19
+    // The view and the word for running or pausing always have room.
+    let leftSideWidth: Int = scene.currentViewLabels.shortLabel.columns + playbackLabel.columns + 6
     let fullStatus: [Span] = faultStatusSpans(abbreviationLevel: 0)
     let networkLabels: [String] =
       NetworkSummary.isEmpty(for: world) ? [] : scene.network.faultLabels
@@ -166,7 +172,7 @@ struct HeaderDrawing: Drawing {
     // Use a detailed network-fault label only if it leaves room for the time and the leader on the
     // left.
     let detailedLabel = networkLabels.dropLast(2).first {
-      statusTexts[0].columns + $0.columns + 2 + 2 * leftSideWidth <= columns
+      statusTexts[0].columns + $0.columns + 2 + Self.usualLeftWidth <= columns
     }
     if let detailedLabel { return styledNetworkLabel(detailedLabel) + statusTexts[0] }
     // The warning about disabled rules is long, so always abbreviate the status text if it includes

@@ -1,51 +1,42 @@
 internal import Cells
+internal import PBFT
 
-/// The row with the titles of the tabs.
+/// The row with the titles of the main tabs, that of the current tab, and a way to the others.
 struct TabBarDrawing: ClickableDrawing {
   let scene: Scene
 
-  func target(at position: Position, _ region: Region) -> ClickTarget? {
-    tabTitleRegions(region).first { $0.region.contains(position) }.map {
-      .action(.showTab($0.tab))
-    }
-  }
+  static let mainTabs: [Tab] = [.cluster, .network, .viewChange, .ladder, .start]
 
-  /// The tabs to hide when the bar is too narrow, in the order in which they are hidden.
-  private static let tabHidingOrder: [Tab] = [
-    .rules, .message, .ladder, .timeline, .start, .viewChange, .quorums, .diagram, .compare,
-  ]
+  func target(at position: Position, _ region: Region) -> ClickTarget? {
+    items(in: region).first { $0.region.contains(position) }.map { .action($0.action) }
+  }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
-    for title in tabTitleRegions(region) { buffer.put(title.spans, at: title.region.origin) }
+    for item in items(in: region) { buffer.put(item.spans, at: item.region.origin) }
   }
 
-  /// Lays out the tab titles; if some are hidden, a final `more` item links to the next hidden tab.
-  func tabTitleRegions(_ region: Region) -> [(tab: Tab, spans: [Span], region: Region)] {
-    guard region.rows > 0 else { return [] }
-    // List the Compare tab only while it is open or the scenario compares protocols. Its shortcut
-    // key works even when it is not listed.
-    let listedTabs: [Tab] = Tab.allCases.filter {
-      $0 != .compare || scene.tab == .compare || scene.comparesProtocols
-    }
-    let moreLabel: Span = Span(" more" + text(glyphs.ellipsis), .muted)
-    var titles: [(tab: Tab, spans: [Span])] = listedTabs.map { ($0, titleSpans(of: $0)) }
-    var width: Int = titles.reduce(0) { $0 + $1.spans.columns }
-    var hiddenTabs: [Tab] = []
-    for tab in Self.tabHidingOrder where listedTabs.contains(tab) && tab != scene.tab {
-      guard width + (hiddenTabs.isEmpty ? 0 : moreLabel.columns) > region.columns else { break }
-      hiddenTabs.append(tab)
-      width -= titleSpans(of: tab).columns
-    }
-    titles.removeAll { hiddenTabs.contains($0.tab) }
-    if let nextHiddenTab = (listedTabs.drop { $0 != scene.tab } + listedTabs).first(
-      where: hiddenTabs.contains)
+  private var moreLabel: Span { Span(" more" + text(glyphs.ellipsis), .muted) }
+
+  /// Returns the tabs in a bar of this width; a narrow one leaves out the last main tabs.
+  func listedTabs(width: Int) -> [Tab] {
+    var tabs: [Tab] = (Self.mainTabs + [scene.tab]).uniqued()
+    while tabs.flatMap(titleSpans).columns + moreLabel.columns > width,
+      let index = tabs.lastIndex(where: { $0 != scene.tab })
     {
-      titles.append((nextHiddenTab, [moreLabel]))
+      tabs.remove(at: index)
     }
+    return tabs
+  }
+
+  func items(in region: Region) -> [(action: Action, spans: [Span], region: Region)] {
+    guard region.rows > 0 else { return [] }
+    let titles: [(action: Action, spans: [Span])] =
+      listedTabs(width: region.columns).map { (.showTab($0), titleSpans(of: $0)) }
+      + [(.listOtherTabs, [moreLabel])]
     var x: Int = region.x
-    return titles.map { tab, spans in
+    return titles.map { action, spans in
       defer { x += spans.columns }
-      return (tab, spans, Region(x: x, y: region.y, columns: spans.columns, rows: 1))
+      return (action, spans, Region(x: x, y: region.y, columns: spans.columns, rows: 1))
     }
   }
 

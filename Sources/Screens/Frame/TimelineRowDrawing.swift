@@ -1,5 +1,7 @@
-internal import Language
 internal import Cells
+internal import Explanations
+internal import Language
+internal import PBFT
 internal import Simulation
 
 /// Draws the row with the branch name, the step counter and the timeline bar.
@@ -18,7 +20,10 @@ struct TimelineRowDrawing: ClickableDrawing {
     // Pad the step number to a fixed width, so that the bar does not shift as the step changes.
     let endStepText = "\(history.end)"
     let stepCounter = "\(history.step)".rightAligned(endStepText.columns) + "/\(endStepText)"
-    let name = scene.title(ofBranch: history.branch)
+    let showsNames: Bool =
+      scene.showsBranchNames || scene.pointedItems.includes(.cluster(.branches))
+    let words: String? = scene.words(forBranch: history.branch)
+    let name: String = words ?? (showsNames ? history.branches[history.branch].name : "")
     // To leave room for the bar, truncate a long branch name, and write `s` instead of `seed`
     // before a long seed.
     let nameWidth =
@@ -28,13 +33,15 @@ struct TimelineRowDrawing: ClickableDrawing {
     let stepPrefix = region.columns >= 76 ? "step " : ""
     let seed = "\(world.configuration.seed)"
     let left = [
-      Span(" \(shortName) ", Style(.label, .bold)).highlighted(
+      Span(name.isEmpty ? " " : " \(shortName) ", Style(.label, .bold)).highlighted(
         if: scene.highlights.includes(.cluster(.branches))), Span(stepPrefix, .label),
       Span(stepCounter, Style(.plain, .bold)),
       Span(" "),
     ]
+    let showsHashAndSeed: Bool =
+      display.showsDetails || scene.tab == .timeline && region.columns >= 100
     let right: [Span] =
-      !(display.wantsDetails ?? (region.columns >= 100))
+      !showsHashAndSeed
       ? [" "]
       : [
         Span(" \(stateHash)", .muted), Span(seed.columns > 8 ? " s" : " seed ", .muted),
@@ -88,20 +95,11 @@ struct TimelineRowDrawing: ClickableDrawing {
       buffer[region.x + cell, region.y] = Cell(
         glyph, Style(cell < heavyLineEndCell ? .plain : .frame))
     }
-    // Draw from right to left, so that a two-digit view number cannot overwrite the event symbol to
-    // its right.
-    var nextEventCell = lastCell + 1
-    for cell in (firstEventCell...lastCell).reversed() {
-      guard
-        let cellSteps = stepRange(of: cell, firstEventCell, bar, steps, isBranch: forkGlyph != nil),
-        let mark = markSelector.mark(in: cellSteps)
-      else { continue }
-      buffer.put(
-        [styledSymbol(mark, availableWidth: nextEventCell - cell)],
-        at: Position(x: region.x + cell, y: region.y),
-        maxWidth: nextEventCell - cell)
-      nextEventCell = cell
+    let marks: [(cell: Int, mark: TimelineMark)] = (firstEventCell...lastCell).compactMap { cell in
+      stepRange(of: cell, firstEventCell, bar, steps, isBranch: forkGlyph != nil)
+        .flatMap(markSelector.mark).map { (cell, $0) }
     }
+    drawMarks(&buffer, marks, in: region, cells: firstEventCell..<lastCell)
     if let currentStep {
       let cell =
         forkGlyph == nil
@@ -127,18 +125,37 @@ struct TimelineRowDrawing: ClickableDrawing {
     return lastStep >= firstStep ? firstStep...lastStep : nil
   }
 
-  /// Returns the styled symbol that marks an event or the current step on the timeline.
-  func styledSymbol(_ mark: TimelineMark, availableWidth: Int = .max) -> Span {
+  /// Draws the symbols, and then the names of the views where they cover no other mark.
+  private func drawMarks(
+    _ buffer: inout CellBuffer, _ marks: [(cell: Int, mark: TimelineMark)], in region: Region,
+    cells: Range<Int>
+  ) {
+    let symbols: [(cell: Int, mark: TimelineMark)] = marks.filter { !$0.mark.isView }
+    for (cell, mark) in symbols {
+      buffer.put([styledSymbol(mark)], at: region.origin.moved(right: cell))
+    }
+    var placer: LabelPlacer = LabelPlacer(
+      Region(x: region.x + cells.lowerBound, y: region.y, columns: cells.count, rows: 1),
+      obstacles: symbols.map { Region(x: region.x + $0.cell, y: region.y, columns: 1, rows: 1) })
+    // The latest views matter most.
+    for (cell, mark) in marks.reversed() where mark.isView {
+      let label: Span = styledSymbol(mark)
+      let position: Position = region.origin.moved(right: min(cell, cells.upperBound - 1))
+      if let place = placer.reserve(width: label.columns, over: position, leftFraction: 0) {
+        buffer.put([label], at: place.origin)
+      }
+    }
+  }
+
+  /// Returns the styled text that marks an event or the current step on the timeline.
+  func styledSymbol(_ mark: TimelineMark) -> Span {
     switch mark {
     case .currentStep: Span(text(glyphs.currentPosition), Style(.focus))
     case .violation: Span("!", Style(.alert))
     case .note: Span("\"", Style(.lesson))
     case .fault: Span(text(glyphs.rejected), .fault)
-    case .viewEntered(let number):
-      Span("\(number)".columns <= availableWidth ? "\(number)" : "v", Style(.viewChange, .bold))
+    case .viewEntered(let view): Span("\(formatter.terms.view) \(view.name)", Style(.viewChange))
     case .fork: Span(text(glyphs.lightLines.teeDown), Style(.label, .bold))
-    case .viewChange: Span("V", Style(.viewChange))
-    case .checkpoint: Span("C", Style(.maintenanceMessage))
     }
   }
 }

@@ -39,6 +39,10 @@ package enum Action: Hashable, Sendable {
   case invariants
   /// Runs until the result is known, and states it.
   case outcome
+  /// Opens the list of the open outcome's remedy and turning points.
+  case listTurningPoints
+  /// Swaps the open outcome's two quorums with the picture whose place they take.
+  case swapQuorums
   /// Opens the list of the session's questions.
   case listQuestions
   /// Searches for faults that would make correct replicas disagree.
@@ -58,6 +62,8 @@ package enum Action: Hashable, Sendable {
   case selectReplica(Int)
   case nextPane, previousPane, up, down
   case showTab(Tab)
+  /// Opens the list of the tabs that are not in the bar.
+  case listOtherTabs
   /// Opens the menu of actions for the selection.
   case actionsMenu
   /// Opens the Message tab for the message with this ID.

@@ -161,6 +161,8 @@ extension Model {
     case .toggleJumpMenu: toggle(JumpWindow())
     case .invariants: window = InvariantsWindow()
     case .outcome: beginSearch(.outcome)
+    case .listTurningPoints: listTurningPoints()
+    case .swapQuorums: swapQuorums()
     case .listQuestions: listQuestions()
     case .searchForAttack: beginSearch(.search(SearchCommand.defaultGoal, [:]))
     case .chooseVariableToWatch: openValuesWindow()
@@ -199,6 +201,7 @@ extension Model {
     case .showTab(let newTab):
       withContext { [selection] in $0.tabs[newTab].open(from: selection, &$1) }
       cursor.tab = newTab
+    case .listOtherTabs: window = TabListWindow()
     case .tabSpecific(let tabAction): return tabAction.action.perform(on: &self)
     case .actionsMenu: openActionsMenu()
     case .inspectMessage(let id): showMessage(id)
@@ -228,7 +231,7 @@ extension Model {
     case .endView: performPlanned(.endView)
     case .sendRequest: sendNewRequest()
     case .toggleLoad: toggleTraffic()
-    case .toggleSimulationDetails: display.wantsDetails = !display.showsDetails
+    case .toggleSimulationDetails: display.showsDetails.toggle()
     case .nextTheme: switchToNextTheme()
     case .toggleASCII: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
     case .openCommandPrompt: openPrompt("")
@@ -247,6 +250,7 @@ extension Model {
   private mutating func moveToStopOrStep(_ direction: Int) {
     if movesThroughAnswer(direction), !isRunning { return moveThroughAnswer(direction) }
     leaveAnswer()
+    if turnPageOfStop(direction) { return }
     if lesson != nil {
       if direction > 0 { goToNextStop() } else { goToPreviousStop() }
     } else {

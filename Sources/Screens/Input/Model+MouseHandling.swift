@@ -81,11 +81,12 @@ extension Model {
 extension Model {
   mutating func handleWheel(_ key: Key, at position: Position) {
     notice = nil
-    if overlay != nil {
+    if isTabCovered {
       _ = updateWindow { $0.handleWheel(isUp: key == .up, &$1) }
       return
     }
     guard display.meetsMinimumSize else { return }
+    if openOutcome != nil { leaveAnswer() }
     let distance = key == .up ? -1 : 1
     if ScreenLayout(display.size).timeline.contains(position) {
       return moveOnTimelineBar(by: distance)

@@ -11,6 +11,8 @@ enum SpaceJob: Sendable {
   case requestAndRun
   /// Plays the commands of a file that has no stops.
   case playFile
+  /// Shows the rest of a stop that is too long for the screen.
+  case nextPageOfStop
   case nextStopOfLesson
   /// Returns to the question of the open outcome.
   case playAnswer
@@ -23,6 +25,7 @@ enum SpaceJob: Sendable {
     case .pause: "pause"
     case .requestAndRun: "send"
     case .playFile, .playAnswer: "play"
+    case .nextPageOfStop: "more"
     case .nextStopOfLesson, .nextStopOfAnswer, .nextExercise: "next"
     }
   }
@@ -35,6 +38,7 @@ extension Model {
     if !isRunning, teachingAids.answer?.neighbour(1, of: history.step) != nil {
       return .nextStopOfAnswer
     }
+    if neighbouringPageOfStop(1) != nil { return .nextPageOfStop }
     if hasSolvedTask { return .nextExercise }
     if let lesson, lessonKeepsSpace { return lesson.isTaught ? .nextStopOfLesson : .playFile }
     if isRunning { return .pause }
@@ -68,6 +72,7 @@ extension Model {
       guard notice?.isError != true else { break }
       notice = nil
       runOrPause()
+    case .nextPageOfStop: turnPageOfStop(1)
     case .playFile, .nextStopOfLesson: goToNextStop()
     case .playAnswer, .nextStopOfAnswer: moveThroughAnswer(1)
     case .nextExercise:

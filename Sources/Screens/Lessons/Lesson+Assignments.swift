@@ -105,7 +105,9 @@ extension LessonDrawing {
           isReached ? .success : isGoalViolated ? .fault : .plain))
     }
     if let commandLimit = assignment.maxCommands {
-      spans.append(Span("\(attempt.commands.count) of \(commandLimit) commands  ", .label))
+      let remaining: Int = max(commandLimit - attempt.commands.count, 0)
+      let count: String = remaining == 0 ? "no commands" : pluralised(remaining, "command")
+      spans.append(Span("\(count) left  ", .label))
     }
     spans += statusSpans(attempt).map { Span($0.text + "  ", $0.style) }
     if !attempt.isSolved, attempt.restrictionViolation == nil, !assignment.hints.isEmpty {

@@ -8,51 +8,52 @@ struct Narration {
   /// The counter shown before the text, such as `3/12`: the progress of a lesson or tour, or the
   /// score of a quiz.
   let progressLabel: String
-  /// The longest texts of the lesson or tour, which decide the height of the panel.
-  let longestTexts: [String]
-  /// Returns the lines below the text (choices, answers or goals), wrapped to the given width.
-  var detailLines: (Int) -> [[Span]] = { _ in [] }
+  /// The longest text of the lesson or tour, which decides the usual height of the panel.
+  let longestText: String
+  var isTour: Bool = false
 }
 
 /// Draws the text panel of a lesson, a question, a task or the tour.
 struct LessonDrawing: Drawing {
   let scene: Scene
 
-  private var narration: Narration? {
-    if let quizSession = scene.teachingAids.quizSession {
-      let text = quizSession.activeQuestion.question.text
-      return Narration(
-        text: text, progressLabel: "\(quizSession.correctCount)/\(quizSession.answeredCount)",
-        longestTexts: [text],
-        detailLines: questionOrAssignmentLines)
+  var narration: Narration? { quizNarration ?? lessonNarration ?? tourNarration }
+
+  private var quizNarration: Narration? {
+    scene.teachingAids.quizSession.map {
+      Narration(
+        text: $0.activeQuestion.question.text,
+        progressLabel: "\($0.correctCount)/\($0.answeredCount)", longestText: "")
     }
-    if let lesson = scene.lesson, lesson.isTaught, scene.teachingAids.answer == nil,
+  }
+
+  private var lessonNarration: Narration? {
+    guard let lesson = scene.lesson, lesson.isTaught, scene.teachingAids.answer == nil,
       lesson.hasText || lesson.reachedStops.isEmpty || lesson.assignmentProgress != nil
         || scene.activeQuestion != nil
-    {
-      let lessonStopIndex = lesson.latestStopIndex(in: history)
-      let text =
-        lessonStopIndex.map {
-          textAfterAnswer == nil ? narrationText(at: $0, of: lesson).onOneLine : ""
-        }
-        ?? Self.endingWithFullStop(lesson.scenario.title?.onOneLine ?? "A lesson")
-        + (display.isForRecording
-          ? "" : " " + scene.keys.replacingKeyNames("Press space to begin."))
-      let lessonStopNumber = lessonStopIndex.map { min($0 + 1, lesson.stopCount) } ?? 0
+    else { return nil }
+    guard let stop = lesson.latestStopIndex(in: history) else {
+      let title: String = Self.endingWithFullStop(lesson.scenario.title?.onOneLine ?? "A lesson")
+      let hint: String =
+        display.isForRecording ? "" : " " + scene.keys.replacingKeyNames("Press space to begin.")
       return Narration(
-        text: text, progressLabel: "\(lessonStopNumber)/\(lesson.stopCount)",
-        longestTexts: lesson.longestNarrations,
-        detailLines: questionOrAssignmentLines)
+        text: title + hint, progressLabel: "0/\(lesson.stopCount)",
+        longestText: lesson.longestNarration)
     }
-    return scene.teachingAids.tour.map { tour in
-      let texts = Tour.Step.allCases.map {
-        scene.asciiIfNeeded(scene.keys.replacingKeyNames($0.instruction)) + " Esc leaves the tour."
-      }
-      let index: Int = tour.step.rawValue
-      return Narration(
-        text: texts[index], progressLabel: "\(index + 1)/\(texts.count)",
-        longestTexts: texts)
+    return Narration(
+      text: textAfterAnswer == nil ? narrationText(at: stop, of: lesson).onOneLine : "",
+      progressLabel: "\(min(stop + 1, lesson.stopCount))/\(lesson.stopCount)",
+      longestText: lesson.longestNarration)
+  }
+
+  private var tourNarration: Narration? {
+    guard let index = scene.teachingAids.tour?.step.rawValue else { return nil }
+    let texts: [String] = Tour.Step.allCases.map {
+      scene.asciiIfNeeded(scene.keys.replacingKeyNames($0.instruction)) + " Esc leaves the tour."
     }
+    return Narration(
+      text: texts[index], progressLabel: "\(index + 1)/\(texts.count)",
+      longestText: texts.max { $0.columns < $1.columns } ?? "", isTour: true)
   }
 
   /// Returns the text for a lesson stop, a point at which the lesson waits for the user.
@@ -82,53 +83,21 @@ struct LessonDrawing: Drawing {
     return scene.lesson?.assignmentProgress.map { assignmentLines($0.attempt, width: width) } ?? []
   }
 
-  /// The number of rows of lesson text that do not fit in the lesson panel.
-  var overflowRowCount: Int {
-    guard let narration else { return 0 }
-    let region = BodyLayout(scene).lesson
-    let width = region.columns - 2 - narration.progressLabel.columns - 2
-    let lineCount =
-      [Span(narration.text)].wrapped(width: width).count + narration.detailLines(width).count
-    return max(lineCount - region.rows, 0)
-  }
-
-  func drawLesson(_ buffer: inout CellBuffer, _ region: Region) {
-    guard let narration, region.rows > 0 else { return }
-    let style = Style(.lesson)
-    let progressText = narration.progressLabel + " "
-    let width = region.columns - 2 - progressText.columns - 1
-    let lines: [[Span]] = panelLines(narration, Size(columns: width, rows: region.rows))
-    for row in 0..<region.rows {
-      let y = region.y + row
-      buffer.put(text(glyphs.marginBar), at: Position(x: region.x, y: y), style: style)
-      if row == 0 { buffer.put(progressText, at: Position(x: region.x + 2, y: y), style: .muted) }
-      guard row < lines.count else { continue }
-      let isTruncated = row == region.rows - 1 && lines.count > region.rows
-      let line = isTruncated ? lines[row] + [Span(" " + text(glyphs.ellipsis), style)] : lines[row]
-      buffer.put(
-        line, at: Position(x: region.x + 2 + progressText.columns, y: y), maxWidth: width,
-        ellipsis: glyphs.ellipsis)
+  /// Draws the current page; of one that is too long for `region`, the end.
+  func drawPanel(_ buffer: inout CellBuffer, _ region: Region, isBold: Bool) {
+    guard let panel = scene.lessonPanel, region.rows > 0 else { return }
+    buffer.drawVerticalLine(
+      at: region.origin, length: region.rows, glyph: glyphs.marginBar, style: Style(.lesson))
+    if panel.indent > LessonPanel.marginWidth {
+      let position: Position = region.origin.moved(right: LessonPanel.marginWidth)
+      buffer.put(scene.narration?.progressLabel ?? "", at: position, style: .muted)
     }
-  }
-
-  /// Returns the text of the panel, followed by its choices, answer or goals.
-  private func panelLines(_ narration: Narration, _ size: Size) -> [[Span]] {
-    let details: [[Span]] = narration.detailLines(size.columns)
-    // ASCII terminals may be unable to highlight, so name the highlighted items if there is room.
-    let suffixes: [String] =
-      glyphs.isASCII && textAfterAnswer == nil ? [highlightDescription, ""] : [""]
-    let wordings: [[[Span]]] = suffixes.map {
-      [Span(narration.text + $0, Style(.lesson))].wrapped(width: size.columns)
+    let textRegion: Region = region.inset(left: panel.indent, right: 1)
+    scene.putLines(&buffer, panel.lines.suffix(region.rows), in: textRegion)
+    if !isBold { buffer.restyle(textRegion) { $0.role == .lesson ? .plain : $0 } }
+    if panel.hasNextPage {
+      buffer[region.endX - 1, region.endY - 1] = Cell(glyphs.arrowDown, Style(.key))
     }
-    if let lines = wordings.first(where: { $0.count + details.count <= size.rows }) {
-      return lines + details
-    }
-    // Once the user has acted, feedback matters more than the end of the task's text.
-    guard scene.lesson?.assignmentProgress?.attempt.commands.isEmpty == false else {
-      return wordings[wordings.count - 1] + details
-    }
-    let taskSize: Size = Size(columns: size.columns, rows: max(size.rows - details.count, 1))
-    return scene.wrap([Span(narration.text, Style(.lesson))], taskSize) + details
   }
 
   /// Appends a full stop to a title unless it already ends in punctuation.
@@ -136,30 +105,9 @@ struct LessonDrawing: Drawing {
     title.last?.isPunctuation == true ? title : title + "."
   }
 
-  /// Returns the height of the lesson panel, in rows.
-  ///
-  /// A panel with only text is limited to `narrationLimit`. A panel that also shows a question or
-  /// assignment is limited to `totalLimit`.
-  func lessonPanelHeight(_ width: Int, narrationLimit: Int, totalLimit: Int) -> Int {
-    guard let narration else { return 0 }
-    // Size the panel for the lesson's longest text, so that the layout does not jump as the lesson
-    // advances.
-    let lineCounts = narration.longestTexts.map {
-      [Span($0)].wrapped(width: max(width - 8, 1)).count
-    }
-    let narrationRows = min(max(lineCounts.max() ?? 0, 2), narrationLimit)
-    let availableWidth = max(width - 3 - narration.progressLabel.columns - 1, 1)
-    let detailLines = narration.detailLines(availableWidth)
-    if detailLines.isEmpty { return narrationRows }
-    return min(
-      max(
-        [Span(narration.text)].wrapped(width: availableWidth).count + detailLines.count,
-        narrationRows), totalLimit)
-  }
-
   /// A phrase such as ` (look at R1)`, which names the lesson's highlighted items for displays that
   /// cannot show highlights.
-  private var highlightDescription: String {
+  var highlightDescription: String {
     let highlights = scene.lessonDisplay.highlights
     return highlights.isEmpty
       ? "" : " (look at \(highlights.map(\.phrase).joined(separator: ", and at ")))"

@@ -6,17 +6,20 @@ package import Language
 extension Model {
   /// Plays the lesson by simulating presses of Space, each of which should reach the next stop.
   ///
-  /// - Returns: As problems, a stop that is not reached, which ends the dry run, and text that does
-  ///   not fit. As warnings, the `point` lines whose target is not on the screen.
+  /// - Returns: As problems, a stop that is not reached, which ends the dry run, and choices that do
+  ///   not fit. As warnings, the stops of several pages, and the `point` lines whose target is not
+  ///   on the screen.
   package mutating func dryRunLesson() -> (problems: [LineWarning], warnings: [LineWarning]) {
     guard let lines = lesson?.scenario.lines, let stopCount = lesson?.stopCount else {
       return ([], [])
     }
     var (problems, warnings): ([LineWarning], [LineWarning]) = ([], [])
+    let sizeText: String = "\(display.size.columns)x\(display.size.rows)"
     for stopIndex in 0..<stopCount {
       let lastLineIndex: Int = lesson?.lineIndex(ofStop: stopIndex) ?? lines.count - 1
       let line: Int = lines.isEmpty ? 1 : lines[lastLineIndex].number
       // The tabs are prepared for drawing only at a stop that points at something.
+      while turnPageOfStop(1) {}
       _ = handle(Key.character(" "))
       refreshLesson()
       guard lesson?.reachedStops.count == stopIndex + 1 else {
@@ -25,21 +28,22 @@ extension Model {
           LineWarning(line: line, text: "pressing space does not reach this stop\(reason)"))
         break
       }
-      let overflowRowCount: Int = LessonDrawing(scene: Scene(self)).overflowRowCount
-      if overflowRowCount > 0 {
-        problems.append(
-          LineWarning(
-            line: line,
-            text:
-              "the text of this stop is cut off at 80x24; it needs \(pluralised(overflowRowCount, "more row"))"
-          ))
+      if let panel = Scene(self).lessonPanel, panel.pages.count > 1 {
+        if panel.dividesDetails {
+          let text: String =
+            "the choices or goals of this stop do not fit at \(sizeText); shorten them"
+          problems.append(LineWarning(line: line, text: text))
+        } else {
+          let text: String = "the text of this stop takes \(panel.pages.count) pages at \(sizeText)"
+          warnings.append(LineWarning(line: line, text: text))
+        }
       }
       for (target, missingItem) in invisibleHighlights() {
         warnings.append(
           LineWarning(
             line: lines[...lastLineIndex].last { $0.statement == .lesson(.highlight(target)) }?
               .number ?? line,
-            text: "`\(missingItem.text)` is not visible on the \(tab.title) tab at 80x24; "
+            text: "`\(missingItem.text)` is not visible on the \(tab.title) tab at \(sizeText); "
               + "`show` another tab, or point at something else"))
       }
     }

@@ -35,8 +35,7 @@ package struct Lesson: Sendable {
     narrations = scenario.narrations(isForTerminal: true)
     hasText = narrations.contains { !$0.isEmpty }
     stopLineIndices = scenario.lessonStopLineIndices
-    longestNarrations = narrations.map { ($0, $0.columns) }.sorted { $0.1 > $1.1 }.prefix(20).map(
-      \.0)
+    longestNarration = narrations.max { $0.columns < $1.columns } ?? ""
     stopCount = scenario.lessonStopCount
     taskStopIndex = (scenario.exercise?.line).flatMap(stopLineIndices.firstIndex)
     displaySettingsByStop = scenario.displaySettingsByStop
@@ -125,8 +124,8 @@ package struct Lesson: Sendable {
   /// The text shown at each point where the lesson waits for the user.
   let narrations: [String]
   let hasText: Bool
-  /// The 20 longest narrations, from which the height of the lesson panel is chosen.
-  let longestNarrations: [String]
+  /// The text from which the usual height of the lesson panel is chosen.
+  let longestNarration: String
 
   /// Returns the breakpoints that the first `position` scenario lines set and do not remove.
   func breakpoints(upTo position: Int) -> [Condition] {
@@ -232,6 +231,7 @@ extension Model {
     isRunning = false
     teachingAids.quizSession = nil
     guard let lesson else { return showError("no lesson is open; \(hint(.openDemo))") }
+    teachingAids.pageOfStop = 0
     guard let currentStopIndex = lesson.latestStopIndex(in: history) else {
       goToStart()
       return
@@ -264,7 +264,7 @@ extension Model {
       addedActions != [.steps(1)] && addedActions != [.wait(BranchBuilder.placeholderWaitDuration)]
     notice = Notice(
       "the lesson continues on a new branch"
-        + (hasUserChanges ? "; your changes are on \(nameAndTitle(ofBranch: branch))" : "")
+        + (hasUserChanges ? "; your changes are on \(reference(toBranch: branch))" : "")
         + " (\(otherBranchesHint))")
   }
 

@@ -13,7 +13,7 @@ extension LogGridDrawing {
     let keyEntries: [Entry] = keys.filter {
       scene.keys.binding(.onTab($0.action))?.keys.isEmpty == false
     }
-    .map { (.symbol(word: scene.keyLabel(.onTab($0.action))), "key: " + $0.meaning) }
+    .map { (Span("press " + scene.keyLabel(.onTab($0.action)), .muted), $0.meaning) }
     var line: [Span] = []
     var freeWidth: Int = width + 2
     for (mark, meaning) in visibleEntries + keyEntries
@@ -49,7 +49,7 @@ extension LogGridDrawing {
     let logs: [ReplicaLog] = scene.logGrid.logs
     let disagreements: [LogGrid.Disagreement] = axis.columns.compactMap(\.column.disagreement)
     add(
-      .symbol(glyphs.rejected, Style(.alert)), "executed different requests",
+      .symbol(glyphs.log.fork, Style(.alert)), "executed different requests",
       if: disagreements.contains(.fork))
     add(
       .symbol(glyphs.notEqualSign, Style(.alert)), "conflict",
@@ -81,7 +81,6 @@ extension LogGridDrawing {
       "stable checkpoint", if: logs.contains { $0.stableCheckpoint != nil })
     add([.reached(.executed)])
     add(Span("[ ]", Style(.focus)), "watermarks", if: logs[0].watermarks != nil)
-    add([.unused])
     return entries
   }
 }
@@ -103,7 +102,7 @@ extension LogColumnDrawing {
       (symbol(of: .withheld), "logged by a faulty \(formatter.terms.primary), but not sent"),
       (.symbol(word: "A\(text(glyphs.log.times))3"), "a batch of three requests"),
       (.symbol(glyphs.notEqualSign), "different requests were proposed for this sequence number"),
-      (.symbol(glyphs.rejected, .fault), "a fork: correct replicas executed different requests"),
+      (.symbol(glyphs.log.fork, .fault), "a fork: correct replicas executed different requests"),
       (.symbol(word: "1-10"), "ten columns that are alike, folded into one"),
     ]
     if world.supports(.checkpoints) {

@@ -11,18 +11,22 @@ struct LogGridDrawing: Drawing {
   let axis: LogAxis
   private let nameWidth, statusWidth, watermarkWidth: Int
   private let watermarkTexts: [String]
+  /// The names of the rows that stand for several equal logs.
+  private let foldedNames: [ReplicaID: String]
 
   var symbols: LogColumnDrawing { LogColumnDrawing(scene: scene) }
 
-  init(_ scene: Scene, width: Int, showsNames: Bool = true) {
+  init(_ scene: Scene, width: Int, showsNames: Bool = true, foldedNames: [ReplicaID: String] = [:])
+  {
     self.scene = scene
+    self.foldedNames = foldedNames
     let isWide: Bool = width >= 68
     watermarkTexts = scene.logGrid.logs.map { log in
       guard let watermarks = log.watermarks, width >= 36 else { return "" }
       let (low, high): (Int, Int) = (watermarks.lowerBound.number, watermarks.upperBound.number)
       return isWide ? "h=\(low) H=\(high)" : "\(low)-\(high)"
     }
-    nameWidth = showsNames ? 5 : 0
+    nameWidth = showsNames ? foldedNames.values.reduce(5) { max($0, $1.columns + 1) } : 0
     watermarkWidth =
       watermarkTexts[0].isEmpty
       ? 0 : watermarkTexts.map { $0.columns + 1 }.reduce(isWide ? 11 : 6, max)
@@ -117,7 +121,10 @@ struct LogGridDrawing: Drawing {
   private func cutMark(if isCut: Bool) -> [Span] { isCut ? [.symbol(glyphs.ellipsis)] : [] }
 
   private func title(of log: ReplicaLog) -> Span {
-    scene.title(log.id, width: nameWidth).highlighted(
+    if let name = foldedNames[log.id] {
+      return Span(name, world.isFaulty(log.id) || world.isCrashed(log.id) ? .fault : .plain.bold)
+    }
+    return scene.title(log.id, width: min(nameWidth, 5)).highlighted(
       if: scene.highlights.includes(.log, of: log.id))
   }
 

@@ -133,7 +133,10 @@ extension Model {
       lesson.latestStopIndex(in: history) != lessonStopNumber - 1
     else { return nil }
     goTo(step: 0)
-    for _ in 0..<lessonStopNumber { _ = update(.key(.character(" "))) }
+    for _ in 0..<lessonStopNumber {
+      while turnPageOfStop(1) {}
+      _ = update(.key(.character(" ")))
+    }
     return notice.flatMap { $0.isError ? $0.text : nil }
   }
 

@@ -44,10 +44,19 @@ extension Model {
     if history.branches.count > work.initialBranchCount {
       text += " (on a new branch, keeping the old one; \(otherBranchesHint))"
     } else if work.startedInPast, history.stepCount == work.initialStepCount {
-      text += " (already on branch \(nameAndTitle(ofBranch: history.branch)))"
+      text += " (already on \(reference(toBranch: history.branch)))"
     }
-    notice = Notice(text + (explanation.map { ": \($0)" } ?? ""))
+    if let explanation { text += ": \(explanation)" }
+    notice = text == commandsText ? noticeOfLastCommand(commandsText) : Notice(text)
     reportBreakpoint()
+  }
+
+  /// While the cluster runs, the event line moves on at once, so the notice keeps its sentence.
+  private func noticeOfLastCommand(_ commandsText: String) -> Notice {
+    if isRunning { return Notice(commentary.lastEventTexts[0]) }
+    var notice: Notice = Notice(commandsText)
+    notice.repeatsEvent = true
+    return notice
   }
 
   // MARK: Requests

@@ -127,7 +127,9 @@ extension Model {
   mutating func goToBranch(at branch: Int) {
     let name = history.branches[branch].name
     guard performHistoryCommand(.goTo(step: nil, branch: name)) else { return }
-    notice = Notice("\(title(ofBranch: branch)): branch \(branch + 1) of \(history.branches.count)")
+    let words: String? = showsBranchNames ? title(ofBranch: branch) : words(forBranch: branch)
+    let prefix: String = words.map { "\($0): " } ?? ""
+    notice = Notice("\(prefix)branch \(branch + 1) of \(history.branches.count)")
   }
 
   // MARK: Timeline bar

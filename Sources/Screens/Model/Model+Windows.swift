@@ -63,7 +63,7 @@ extension Model {
     if outcomeWindow.showsEvidence {
       toggleWhyWindow(about: shownOutcome?.explainedSequence)
     } else {
-      window = OutcomeWindow(showsEvidence: true)
+      window = OutcomeWindow(showsEvidence: true, swapsQuorums: outcomeWindow.swapsQuorums)
     }
   }
 

@@ -9,6 +9,9 @@ package struct Notice: Hashable, Sendable {
   /// A notice that quotes input is left unchanged.
   let quotesUserInput: Bool
 
+  /// Whether the text only names the command that the event line describes, and so is not drawn.
+  var repeatsEvent: Bool = false
+
   init(_ text: String) {
     self.text = text
     (isError, quotesUserInput) = (false, false)

@@ -15,6 +15,7 @@ package protocol SharedState {
   var teachingAids: TeachingAids { get }
   var scenarioLibrary: ScenarioLibrary { get }
   var historyCache: HistoryLookupCache { get }
+  var openOutcome: OpenOutcome? { get }
 }
 
 extension SharedState {

@@ -1,100 +1,102 @@
 internal import Cells
 internal import Evidence
-internal import Explanations
 internal import Language
-internal import PBFT
 internal import Simulation
 
-/// States the outcome of a run below the logs that it has led to, and on request the evidence.
+/// An outcome that is on the screen, as every drawing may read it.
+package struct OpenOutcome: Sendable {
+  let shown: ShownOutcome
+  /// Whether the user has swapped the two quorums with the tab's picture.
+  let isSwapped: Bool
+}
+
+/// Takes the keys while an outcome is open.
+///
+/// The outcome itself is a caption (`OutcomeCaption`), which covers nothing. Only its evidence,
+/// which the user asks for, is drawn as a window.
 struct OutcomeWindow: ScrollingWindow {
-  let showsEvidence: Bool
+  var showsEvidence: Bool = false
+  var swapsQuorums: Bool = false
   var scrollOffset: Int = 0
-  let sitsAtBottom: Bool = true
-  @CopyOnWrite private var shown: ShownOutcome?
-  private var isNarrow: Bool = false
-  private var offersAnswer: Bool = false
 
-  init(showsEvidence: Bool = false) { self.showsEvidence = showsEvidence }
+  var keyHints: String { "Enter: turning points  y: phases  " }
 
-  var keyHints: String {
-    let play: String = offersAnswer && !showsEvidence ? "Space: play  " : ""
-    if isNarrow { return play + "←: back  " }
-    let choices: String =
-      (shown?.remedy.isEmpty == false ? "remedy, " : "") + (offersAnswer ? "" : "play, ")
-    return "\(play)Enter: \(choices)turning points  \(showsEvidence ? "y: phases  " : "")←: back  "
-  }
+  mutating func refresh(from model: Model) -> Bool { model.shownOutcome != nil }
 
-  mutating func refresh(from model: Model) -> Bool {
-    (shown, isNarrow) = (model.shownOutcome, (1..<76).contains(model.display.size.columns))
-    offersAnswer = model.offersAnswer
-    return shown != nil
-  }
-
-  /// The keys for the stops of its answer, and for its evidence, act on the outcome.
+  /// The keys for the stops of its answer, for its picture and for its evidence act on the outcome.
   func staysOpen(for action: Action) -> Bool {
     switch action {
     case .continueOrPause, .pageUpOrDown, .goBackInLesson, .explainProgress, .enterBigMode,
-      .leaveBigMode:
+      .leaveBigMode, .listTurningPoints, .swapQuorums, .onTab(ClusterAction.swapDiagram):
       true
     default: action.isGlobal
     }
   }
 
-  func title(in scene: Scene) -> String { showsEvidence ? "Why this outcome" : "Outcome" }
+  func title(in scene: Scene) -> String { "Why this outcome" }
 
+  /// Returns what did not fit on the screen, and then the evidence.
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
-    guard let shown else { return [] }
+    guard let shown = scene.openOutcome?.shown else { return [] }
     let width: Int = min(region.columns - 6, 100)
-    var parts: [(text: String, style: Style)] = shown.paragraphs.map { ($0, .plain) }
-    parts[0].style = shown.outcome.progress.violation == nil ? .plain.bold : .fault.bold
-    if shown.isSearching { parts.insert(("Looking for the reason; Esc stops.", .muted), at: 1) }
-    if showsEvidence, !shown.evidence.isEmpty {
-      parts = shown.evidence.flatMap { [($0.heading, .plain.bold)] + $0.lines.map { ($0, .plain) } }
+    func wrapped(_ text: String, _ style: Style = .plain) -> [[Span]] {
+      [Span(text.escapingControlCharacters, style)].wrapped(width: width)
     }
-    let text: [[Span]] = parts.flatMap {
-      [Span($0.text.escapingControlCharacters, $0.style)].wrapped(width: width)
+    let body: BodyLayout = BodyLayout(scene)
+    var sections: [[[Span]]] = []
+    if shown.evidence.isEmpty || !OutcomeCaption(scene: scene, outcome: shown).fits(body.panel) {
+      sections.append(shown.paragraphs.flatMap { wrapped($0) })
     }
-    let overlap: QuorumOverlap? = showsEvidence ? nil : shown.overlap
-    let picture: [[Span]] =
-      overlap.map { OverlapDrawing(scene: scene, overlap: $0).lines(width: width) } ?? []
-    // The logs and their heading need the row more.
-    let hasSpareRow: Bool = text.count + picture.count + scene.totalReplicaCount + 4 <= region.rows
-    let gap: [[Span]] = hasSpareRow && !picture.isEmpty ? [[]] : []
-    return (text + gap + picture).map { $0 + [Span("".leftAligned(width - $0.columns))] }
-  }
-
-  /// Returns the number of rows that the window lacks to leave the logs in `region` visible.
-  func missingRows(in region: Region, _ scene: Scene) -> Int {
-    guard !showsEvidence, scene.tab == .cluster else { return 0 }
-    return lines(for: region, scene).count + scene.totalReplicaCount + 3 - region.rows
-  }
-
-  /// Where the Cluster tab has both, the window covers the cards rather than the diagram.
-  func placement(in region: Region, _ scene: Scene) -> Region {
-    guard scene.display.fitsNetworkOrDiagram else { return region }
-    let pictures: Region = ClusterDrawing(scene: scene).clusterLayout(BodyLayout(scene).tabContent)
-      .diagramsRegion
-    guard !pictures.isEmpty else { return region }
-    return region.inset(
-      bottom: max(min(region.endY - pictures.y, -missingRows(in: region, scene)), 0))
+    if let overlap = shown.overlap, OutcomeQuorums(scene, in: body.tabContent) == nil {
+      sections.append(OverlapDrawing(scene: scene, overlap: overlap).lines(width: width))
+    }
+    sections.append(
+      shown.evidence.flatMap { wrapped($0.heading, .plain.bold) + $0.lines.flatMap { wrapped($0) } }
+    )
+    return Array(sections.filter { !$0.isEmpty }.joined(separator: [[]]))
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    guard let shown else { return false }
+    guard let shown = context.scene.openOutcome?.shown else { return false }
     switch key {
-    case .enter: context.request(.open(TurningPointsWindow(shown)))
+    case .enter: context.request(.action(.listTurningPoints))
     case .left:
-      context.request(
-        .closeWindow, .historyCommand(.goTo(step: shown.questionStep, branch: nil)))
+      context.request(.closeWindow, .historyCommand(.goTo(step: shown.questionStep, branch: nil)))
+    case .character("/") where shown.overlap != nil: context.request(.action(.swapQuorums))
     case .character("O") where !showsEvidence: context.showError("this is the outcome already")
     case .home: return false
-    case .pageUp where !showsEvidence, .pageDown where !showsEvidence: return false
-    default: return scroll(with: key, &context)
+    default: return showsEvidence && scroll(with: key, &context)
     }
     return true
   }
 
   mutating func click(at position: Position, _ context: inout ActionContext) {
-    _ = handle(.enter, &context)
+    context.request(.action(.listTurningPoints))
+  }
+}
+
+extension Model {
+  package var openOutcome: OpenOutcome? {
+    guard let window = window as? OutcomeWindow, let shownOutcome else { return nil }
+    return OpenOutcome(shown: shownOutcome, isSwapped: window.swapsQuorums)
+  }
+
+  /// Whether a window or the prompt is drawn over the tab.
+  var isTabCovered: Bool {
+    guard let window = window as? OutcomeWindow else { return overlay != nil }
+    return window.showsEvidence
+  }
+
+  mutating func listTurningPoints() {
+    if let shownOutcome { window = TurningPointsWindow(shownOutcome) }
+  }
+
+  mutating func swapQuorums() {
+    guard let isSwapped = openOutcome?.isSwapped else { return }
+    let scene: Scene = Scene(self)
+    guard OutcomeQuorums(scene, in: BodyLayout(scene).tabContent) != nil else {
+      return showError("the quorums do not fit; press y to see them")
+    }
+    window = OutcomeWindow(swapsQuorums: !isSwapped)
   }
 }

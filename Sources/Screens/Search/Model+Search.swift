@@ -164,7 +164,7 @@ extension Model {
       history.seek(max(isBeforeFork ? 0 : history.latestStep(notAfter: now), fork + 1))
     }
     let place: String =
-      "; now on branch \(history.branches[history.branch].name) (\(otherBranchesHint))"
+      "; now on \(reference(toBranch: history.branch)) (\(otherBranchesHint))"
     notice = Notice(summary + (actionLog.activity == .undo ? "" : place))
   }
 

@@ -27,8 +27,8 @@ struct BranchComparisonDrawing: Drawing {
     _ buffer: inout CellBuffer, _ region: Region, _ comparison: Comparison, scroll: Int
   ) {
     let branchNames = (
-      scene.title(ofBranch: comparison.left.branch),
-      scene.title(ofBranch: comparison.right.branch)
+      scene.heading(ofBranch: comparison.left.branch),
+      scene.heading(ofBranch: comparison.right.branch)
     )
     let title =
       "\(branchNames.0) and \(branchNames.1), which split after step \(comparison.lastCommonStep)"

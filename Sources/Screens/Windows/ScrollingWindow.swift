@@ -10,23 +10,15 @@ protocol ScrollingWindow: Window {
   func lines(for region: Region, _ scene: Scene) -> [[Span]]
   /// The keyboard shortcuts specific to this window, shown in its bottom border.
   var keyHints: String { get }
-  /// Whether the window leaves the top of the tab visible, instead of being centred.
-  var sitsAtBottom: Bool { get }
-  /// Returns the part of the tab's region in which the window is placed.
-  func placement(in region: Region, _ scene: Scene) -> Region
 }
 
 extension ScrollingWindow {
   var keyHints: String { "" }
-  var sitsAtBottom: Bool { false }
-  func placement(in region: Region, _ scene: Scene) -> Region { region }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
-    let region: Region = placement(in: region, scene)
     let (area, wrappedLines, maxScroll) = windowLayout(region, lines(for: region, scene))
     let moreIndicator: String =
       scrollOffset < maxScroll ? "\(text(scene.glyphs.arrowDown)) more  " : ""
-    if sitsAtBottom { buffer.fill(region.split(bottom: area.rows).bottom) }
     let innerRegion: Region = scene.drawFrame(
       &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints)Esc: close")
     scene.putLines(
@@ -64,8 +56,7 @@ extension ScrollingWindow {
     let innerWidth = min(max(lines.map(\.columns).max() ?? 0, 40), region.columns - 6)
     let wrappedLines = lines.flatMap { $0.isEmpty ? [[]] : $0.wrapped(width: innerWidth) }
     let size: Size = Size(columns: innerWidth + 4, rows: wrappedLines.count + 2)
-    let area: Region = (sitsAtBottom ? region.split(bottom: size.rows).bottom : region).centred(
-      size)
+    let area: Region = region.centred(size)
     return (area, wrappedLines, max(wrappedLines.count - max(area.rows - 2, 0), 0))
   }
 }

@@ -14,16 +14,17 @@ struct CheckCommand: ParsableCommand {
     abstract: "Check lessons and exercises for errors before class.",
     discussion: """
       Each scenario is run to its end, first headless and then by pressing Space on a simulated screen. \
-      Failed expectations, references to things that do not exist, and text that does not fit at 80x24 are \
+      Failed expectations, references to things that do not exist, and choices that do not fit the screen are \
       reported as FILE:LINE:COLUMN. The exit code is 0 if there are no problems, 1 if there are, and 2 if a file \
       cannot be read.
 
-      A replaced note, a `point` at something that is not visible, \
+      A stop that takes several pages, a replaced note, a `point` at something that is not visible, \
       or an exercise that gives points for only waiting, gets a warning, which does not change \
       the exit code.
 
-      EXAMPLE:
+      EXAMPLES:
         pbftscope check my-lesson.pbft
+        pbftscope check my-lesson.pbft --size 60x18
       """)
 
   @Argument(
@@ -31,7 +32,13 @@ struct CheckCommand: ParsableCommand {
     transform: resolveScenarioPath)
   var files: [String]
 
+  @Option(help: "The columns and rows of the simulated screen.")
+  var size: String = "80x24"
+
   func run() throws {
+    guard let screenSize = Size(ofScreen: size) else {
+      throw fail("--size \(size): \(Size.invalidScreenSizeMessage)")
+    }
     var output = LineWriter()
     var (problemCount, areAllFilesReadable) = (0, true)
     for file in files {
@@ -42,7 +49,8 @@ struct CheckCommand: ParsableCommand {
       var player: ScenarioPlayer = ScenarioPlayer(scenario)
       var problems: [Problem] = Self.problems(playing: &player)
       let onScreen: (problems: [LineWarning], warnings: [LineWarning]) =
-        problems.isEmpty && !scenario.lines.isEmpty ? Self.dryRun(scenario) : ([], [])
+        problems.isEmpty && !scenario.lines.isEmpty
+        ? Self.dryRun(scenario, at: screenSize) : ([], [])
       problems += onScreen.problems.map { Problem(line: $0.line, message: $0.text) }
       for problem in problems {
         output.write("\(file):\(problem.line):\(problem.column): \(problem.message)")
@@ -115,12 +123,12 @@ struct CheckCommand: ParsableCommand {
     }
   }
 
-  /// Steps through the lesson on a simulated 80x24 screen, and returns the problems that occur.
-  private static func dryRun(_ scenario: Scenario) -> (
+  /// Steps through the lesson on a simulated screen, and returns the problems that occur.
+  private static func dryRun(_ scenario: Scenario, at size: Size) -> (
     problems: [LineWarning], warnings: [LineWarning]
   ) {
     var model: Model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
-    _ = model.update(.resize(Size(columns: 80, rows: 24)))
+    _ = model.update(.resize(size))
     model.workQueue.reportStep = ProgressLine.report(step:)
     return model.dryRunLesson()
   }

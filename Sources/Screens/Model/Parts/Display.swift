@@ -10,13 +10,10 @@ package struct Display: Sendable {
   /// Whether the user asked for big mode, the enlarged layout for projectors.
   package internal(set) var wantsBigMode: Bool = false
   /// Whether the user wants extra details, such as the state hash and the seed.
-  ///
-  /// If nil, only a wide timeline shows those two.
-  var wantsDetails: Bool?
+  var showsDetails: Bool = false
   /// Whether the user wants to see each replica's stored values; nil leaves that to the lesson.
   var wantsValues: Bool?
-  /// Whether the Cluster tab shows the sequence diagram rather than the network when only one of
-  /// them fits.
+  /// Whether the Cluster tab shows the diagram below the cards, and not the network.
   var prefersDiagram: Bool = true
   /// Whether the user wants the cards where only they or the diagram fit; nil leaves that to the lesson.
   var wantsCards: Bool?
@@ -32,15 +29,13 @@ package struct Display: Sendable {
   var copyForNewScenario: Display {
     Display(
       size: size, isPlainMode: isPlainMode, wantsBigMode: wantsBigMode,
-      wantsDetails: wantsDetails,
+      showsDetails: showsDetails,
       prefersDiagram: prefersDiagram, wantsCards: wantsCards)
   }
 
   /// Whether big mode (the enlarged layout for projectors) is on, by the user's choice or because
   /// the normal layout does not fit.
   package var isBigMode: Bool { wantsBigMode || isBigModeForced }
-
-  var showsDetails: Bool { wantsDetails == true }
 
   /// Whether the terminal is large enough to draw a tab at all.
   var meetsMinimumSize: Bool { fits(minimumBigModeSize) }
@@ -54,9 +49,6 @@ package struct Display: Sendable {
   var fitsNetworkOrDiagram: Bool {
     size.columns >= 100 && size.rows >= 34 && !isBigMode && !isZoomed
   }
-
-  /// Whether the network and the diagram fit side by side.
-  var fitsNetworkAndDiagram: Bool { fitsNetworkOrDiagram && size.columns >= 160 }
 
   private func fits(_ minimum: Size) -> Bool {
     size.columns >= minimum.columns && size.rows >= minimum.rows

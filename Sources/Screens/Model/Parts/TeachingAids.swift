@@ -5,6 +5,8 @@ package import Simulation
 /// The teaching aids that are active: a lesson, a quiz, an answer or the tour.
 package struct TeachingAids: Sendable {
   @CopyOnWrite package internal(set) var lesson: Lesson?
+  /// The page that is shown of a stop that is too long for its panel, from 0.
+  var pageOfStop: Int = 0
   /// The quiz in progress, if any.
   @CopyOnWrite var quizSession: QuizSession?
   /// The answer that is being played, if any.

@@ -9,6 +9,8 @@ internal import Simulation
 struct ClusterLayout {
   /// The log grid, split into several only if there are more replicas than rows.
   private(set) var gridRegions: [Region] = []
+  /// The rows of the grid if equal logs are folded.
+  private(set) var foldedLogs: LogRows?
   private(set) var gridRowHeight: Int = 1
   private(set) var isGridBesideTable: Bool = false
   private(set) var legendRegion: Region = Region(size: .zero)
@@ -16,7 +18,7 @@ struct ClusterLayout {
   private(set) var replicasRegion: Region = Region(size: .zero)
   private(set) var hasCards: Bool = false
   private(set) var clientsRegion: Region = Region(size: .zero)
-  /// The region for the network drawing, the sequence diagram, or both.
+  /// The region for the diagram or the network below the cards.
   private(set) var diagramsRegion: Region = Region(size: .zero)
 
   /// Whether there is room for the cards or for the diagram, but not for both.
@@ -86,6 +88,13 @@ struct ClusterLayout {
       let (table, grid): (Region, Region) = take(listRows).split(left: tableWidth)
       (replicasRegion, gridRegions, isGridBesideTable) = (table, [grid], tableWidth > 0)
       legendRegion = take(freeRows > 0 ? 1 : 0)
+    } else if scene.openOutcome != nil,
+      let rows = LogRows(scene, atMost: region.rows - clientRows - 1)
+    {
+      // The run is at rest, so folded logs do not change their places from step to step.
+      foldedLogs = rows
+      gridRegions = [take(1 + rows.logs.count)]
+      legendRegion = take(rest.rows > clientRows ? 1 : 0)
     } else {
       // Only the logs fit, in several grids side by side.
       let perGrid: Int = max(region.rows - clientRows - 1, 1)

@@ -23,14 +23,11 @@ enum ClusterAction: TabAction {
       && ClusterDrawing(scene: context.scene).clusterLayout(context.layout.tabContent)
         .offersCardsOrDiagram:
       context.display.wantsCards = !context.scene.prefersCards
-    case .swapDiagram
-    where context.display.fitsNetworkOrDiagram && !context.display.fitsNetworkAndDiagram:
+    case .swapDiagram where context.display.fitsNetworkOrDiagram:
       context.display.prefersDiagram.toggle()
     case .swapDiagram:
       context.showError(
-        context.display.fitsNetworkOrDiagram
-          ? "the network and the diagram are both shown already"
-          : "the screen is too small to add a picture; N shows the network, D shows the diagram")
+        "the screen is too small to add a picture; N shows the network, D shows the diagram")
     case .clickLogLine(context.cursor.replica, let messageID)
     where context.cursor.focus == .replicas:
       context.request(.action(.inspectMessage(messageID)))

@@ -7,7 +7,7 @@ internal import Simulation
 
 /// Draws the Cluster tab: the log grid, a card or table row for each replica, and the clients.
 ///
-/// A large screen adds the diagram, the network, or both. On a small one, the diagram replaces the cards.
+/// A large screen adds the diagram or the network. On a small one, the diagram replaces the cards.
 struct ClusterDrawing: Drawing {
   let scene: Scene
   var logScroll: LogScrollPosition?
@@ -48,6 +48,12 @@ struct ClusterDrawing: Drawing {
       return logGridParts(layout) + diagramParts(layout.lanesRegion, replacesCards: true)
         + InFlightListDrawing(scene: scene).parts(bodyLayout)
     }
+    return partsAboveDiagram(layout) + diagramOrNetworkParts(layout.diagramsRegion)
+      + InFlightListDrawing(scene: scene).parts(bodyLayout)
+  }
+
+  /// Returns the logs, the cards or the table, and the clients.
+  func partsAboveDiagram(_ layout: ClusterLayout) -> [ScreenPart] {
     let replicaParts: [ScreenPart] =
       !layout.hasCards
       ? replicaRowParts(layout.replicasRegion, layout)
@@ -62,53 +68,56 @@ struct ClusterDrawing: Drawing {
         hitTest: { client(at: $0, layout.clientsRegion).map(ClickTarget.client) }
       ) { drawClients(&$0, layout.clientsRegion) }
     ]
-      + networkAndDiagramParts(layout.diagramsRegion)
-      + InFlightListDrawing(scene: scene).parts(bodyLayout)
   }
 
   func logGridParts(_ layout: ClusterLayout) -> [ScreenPart] {
-    let regions: [Region] = layout.gridRegions.map {
-      $0.inset(left: layout.isGridBesideTable ? 0 : 1, right: 1)
-    }
+    logGridParts(
+      layout.foldedLogs ?? LogRows(unfolded: scene), in: layout.gridRegions,
+      legend: layout.legendRegion, rowHeight: layout.gridRowHeight,
+      showsNames: !layout.isGridBesideTable, keys: legendKeys(layout))
+  }
+
+  /// Returns the logs, divided between `gridRegions`, and the line that explains their symbols.
+  func logGridParts(
+    _ rows: LogRows, in gridRegions: [Region], legend legendRegion: Region, rowHeight: Int = 1,
+    showsNames: Bool = true, keys: [(action: ClusterAction, meaning: String)] = []
+  ) -> [ScreenPart] {
+    let regions: [Region] = gridRegions.map { $0.inset(left: showsNames ? 1 : 0, right: 1) }
     guard let narrowest = regions.last else { return [] }
     let grid: LogGridDrawing = LogGridDrawing(
-      scene, width: narrowest.columns, showsNames: !layout.isGridBesideTable)
-    let perGrid: Int = (scene.totalReplicaCount + regions.count - 1) / regions.count
-    let legend: Region = layout.legendRegion.inset(horizontally: 1)
+      scene, width: narrowest.columns, showsNames: showsNames, foldedNames: rows.foldedNames)
+    let perGrid: Int = (rows.logs.count + regions.count - 1) / regions.count
+    let legend: Region = legendRegion.inset(horizontally: 1)
     return regions.enumerated().map { index, region in
       grid.screenPart(
-        region, logs: Array(scene.logGrid.logs.dropFirst(index * perGrid).prefix(perGrid)),
-        rowHeight: layout.gridRowHeight)
+        region, logs: Array(rows.logs.dropFirst(index * perGrid).prefix(perGrid)),
+        rowHeight: rowHeight)
     } + [
       ScreenPart("log legend", legend) {
-        scene.putLines(
-          &$0, [grid.legendLine(width: legend.columns, keys: legendKeys(layout))], in: legend)
+        scene.putLines(&$0, [grid.legendLine(width: legend.columns, keys: keys)], in: legend)
       }
     ]
   }
 
-  private func networkAndDiagramParts(_ region: Region) -> [ScreenPart] {
+  private func diagramOrNetworkParts(_ region: Region) -> [ScreenPart] {
     guard region.rows > 0 else { return [] }
-    let network: NetworkDrawing = NetworkDrawing(scene: scene)
-    guard display.fitsNetworkAndDiagram else {
-      return display.prefersDiagram
-        ? diagramParts(region, replacesCards: false) : [network.screenPart("network", region)]
-    }
-    let (left, right): (Region, Region) = region.split(left: max(region.columns * 2 / 5, 78))
-    return [network.screenPart("network", left)]
-      + diagramParts(right.inset(left: 1), replacesCards: false)
+    return display.prefersDiagram
+      ? diagramParts(region, replacesCards: false)
+      : [NetworkDrawing(scene: scene).screenPart("network", region)]
   }
 
   private func legendKeys(_ layout: ClusterLayout) -> [(action: ClusterAction, meaning: String)] {
-    guard scene.tab == .cluster else { return [] }
+    // The footer has the keys of an outcome.
+    guard scene.tab == .cluster, scene.openOutcome == nil else { return [] }
     let other: String? =
       if layout.offersCardsOrDiagram {
-        layout.lanesRegion.isEmpty ? "diagram" : "cards"
+        layout.lanesRegion.isEmpty ? "the diagram" : "details"
       } else {
-        layout.diagramsRegion.isEmpty || display.fitsNetworkAndDiagram || !display.prefersDiagram
-          ? nil : "network"
+        layout.diagramsRegion.isEmpty || !display.prefersDiagram ? nil : "the network"
       }
-    return (other.map { [(.swapDiagram, $0)] } ?? []) + [(.moveInLog(1), "select a cell")]
+    return (other.map { [(.swapDiagram, "for \($0)")] } ?? []) + [
+      (.moveInLog(1), "to select a cell")
+    ]
   }
 }
 

@@ -145,7 +145,7 @@ struct NetworkDrawing: Drawing {
       picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)"] } ?? []
     var shortcuts: [(Action, String)] =
       scene.tab != .network
-      ? display.fitsNetworkAndDiagram || scene.tab != .cluster
+      ? scene.tab != .cluster
         ? [] : [(.onTab(ClusterAction.swapDiagram), "diagram")]
       : (captionTexts.isEmpty ? [] : [(.nextPane, "next replica")]) + [
         (.down, "select a message"), (.onTab(NetworkAction.moveLinkSelection(1)), "select a link"),

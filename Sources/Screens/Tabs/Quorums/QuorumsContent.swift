@@ -71,6 +71,11 @@ struct QuorumsContent {
       visibleRows[index] = sections[index].rows
       freeLineCount -= sections[index].rows.count
     }
+    // Rows that are left over show the start of a section that does not fit as a whole.
+    for index in sections.indices where visibleRows[index].isEmpty && freeLineCount > 0 {
+      visibleRows[index] = Array(sections[index].rows.prefix(freeLineCount))
+      freeLineCount -= visibleRows[index].count
+    }
     let sectionLines = sections.indices.flatMap { index in
       [QuorumLine.header(sections[index].kind)] + visibleRows[index].map(QuorumLine.voteStatuses)
     }

@@ -4,23 +4,42 @@ internal import Simulation
 
 extension SharedState {
   /// Returns what the screen calls a branch: a chosen name, its last question, or "the lesson".
-  func title(ofBranch index: Int) -> String {
+  ///
+  /// The result is nil if the branch has only the name that the program made up for it.
+  func words(forBranch index: Int) -> String? {
     let branch: Branch = history.branches[index]
+    guard history.hasDefaultName(index) else { return branch.name }
     func lastStop(on index: Int?) -> Int? {
       lesson?.reachedStops.filter { $0.branch == index }.map(\.step).max()
     }
     let stop: Int? = lastStop(on: index)
-    var title: String? = branch.questions.last {
+    let question: String? = branch.questions.last {
       !$0.words.isEmpty && ($0.opensSession || $0.start >= stop ?? 0)
     }.map { history.words(of: $0, addedOn: index).escapingControlCharacters }
-    if title == "" { title = nil }
+    if let question, !question.isEmpty { return question }
     // A lesson that makes branches of its own refers to them by name.
-    if title == nil, stop != nil, branch.parent != nil,
-      lastStop(on: branch.parent) ?? 0 <= branch.forkStep
-    {
-      title = "the lesson"
-    }
-    return title.flatMap { history.hasDefaultName(index) ? $0 : nil } ?? branch.name
+    let continuesLesson: Bool =
+      stop != nil && branch.parent != nil && lastStop(on: branch.parent) ?? 0 <= branch.forkStep
+    return continuesLesson ? "the lesson" : nil
+  }
+
+  /// Returns what the Timeline tab calls a branch.
+  func title(ofBranch index: Int) -> String {
+    words(forBranch: index) ?? history.branches[index].name
+  }
+
+  /// Whether the names that the program makes up for branches may be shown.
+  var showsBranchNames: Bool { display.isPlainMode || display.showsDetails || tab == .timeline }
+
+  /// Returns a heading for a branch, which is its number if it has no words.
+  func heading(ofBranch index: Int) -> String {
+    showsBranchNames ? title(ofBranch: index) : words(forBranch: index) ?? "branch \(index + 1)"
+  }
+
+  /// Returns a branch as a sentence names it, such as `branch 2` or `branch "crash R0"`.
+  func reference(toBranch index: Int) -> String {
+    if showsBranchNames { return "branch " + nameAndTitle(ofBranch: index) }
+    return "branch " + (words(forBranch: index).map { "\"\($0)\"" } ?? "\(index + 1)")
   }
 
   /// Returns a branch's name, followed by its title if that says more.

@@ -1,0 +1,35 @@
+internal import Simulation
+
+/// The one text that stands below the picture.
+enum MainText {
+  /// The last event, and what the cluster is waiting for.
+  case events
+  /// A lesson's stop or a question, instead of the events.
+  case stop
+  /// A task, a question or the tour, which stays while the user acts; the events stand above it.
+  case instruction
+  case outcome
+}
+
+extension Scene {
+  var currentMainText: MainText {
+    if openOutcome != nil { return .outcome }
+    guard let narration else { return .events }
+    if let quizSession = teachingAids.quizSession {
+      return quizSession.activeQuestion.isRevealed ? .instruction : .stop
+    }
+    if narration.isTour || lesson?.assignmentProgress != nil { return .instruction }
+    if isAtLatestStop || omitsDetails { return .stop }
+    let hasOpenQuestion: Bool = activeQuestion?.isRevealed == false
+    return hasOpenQuestion ? .instruction : .events
+  }
+}
+
+extension SharedState {
+  /// Whether nothing has happened since the lesson's latest stop or, before that, since its start.
+  var isAtLatestStop: Bool {
+    guard let lesson else { return false }
+    let step: Int = lesson.latestStopIndex(in: history).map { lesson.reachedStops[$0].step } ?? 0
+    return step == history.step
+  }
+}

@@ -1,0 +1,70 @@
+internal import Cells
+internal import Evidence
+
+/// The two quorums that explain the open outcome, in the place of the tab's picture.
+///
+/// On the Cluster tab, the logs stay above them.
+struct OutcomeQuorums: Drawing {
+  let scene: Scene
+  private let lines: [[Span]]
+  private let pictureRegion: Region
+  /// The logs, unless the tab keeps its own because only its diagram is replaced.
+  private var logs: (rows: LogRows, region: Region)?
+  private var keepsCards: Bool = false
+
+  /// Fails if no quorums explain the outcome, or if they do not fit into `region`.
+  init?(_ scene: Scene, in region: Region) {
+    guard let overlap = scene.openOutcome?.shown.overlap else { return nil }
+    self.scene = scene
+    var area: Region = region
+    if scene.tab == .cluster, scene.display.fitsNetworkOrDiagram {
+      let diagram: Region = ClusterDrawing(scene: scene).clusterLayout(region).diagramsRegion
+      keepsCards = !diagram.isEmpty
+      if keepsCards { area = diagram }
+    }
+    let needsLogs: Bool = scene.tab == .cluster && !keepsCards
+    let drawing: OverlapDrawing = OverlapDrawing(scene: scene, overlap: overlap)
+    for hasConclusion in [true, false] {
+      let lines: [[Span]] = drawing.lines(width: area.columns - 2, hasConclusion: hasConclusion)
+      guard lines.count <= area.rows else { continue }
+      if needsLogs {
+        guard let rows = LogRows(scene, atMost: area.rows - lines.count - 1) else { continue }
+        let (top, rest): (Region, Region) = area.split(top: rows.logs.count + 1)
+        logs = (rows, top)
+        area = rest
+      }
+      self.lines = lines
+      pictureRegion = area
+      return
+    }
+    return nil
+  }
+
+  /// The quorums come first where they replace the diagram, and elsewhere on request.
+  var isShown: Bool {
+    let replacesDiagram: Bool = scene.tab == .cluster || scene.tab == .diagram
+    let isSwapped: Bool = scene.openOutcome?.isSwapped ?? false
+    return replacesDiagram != isSwapped
+  }
+
+  /// Returns the parts that replace those of the tab.
+  func partsIfShown(_ body: BodyLayout) -> [ScreenPart]? {
+    guard isShown else { return nil }
+    let cluster: ClusterDrawing = ClusterDrawing(scene: scene)
+    var parts: [ScreenPart] = InFlightListDrawing(scene: scene).parts(body)
+    var region: Region = pictureRegion
+    if keepsCards { parts += cluster.partsAboveDiagram(cluster.clusterLayout(body.tabContent)) }
+    if let logs {
+      let (legend, rest): (Region, Region) = region.split(
+        top: region.rows > lines.count + 1 ? 1 : 0)
+      parts += cluster.logGridParts(logs.rows, in: [logs.region], legend: legend)
+      region = rest
+    }
+    let size: Size = Size(columns: region.columns - 2, rows: lines.count)
+    return parts + [
+      ScreenPart("quorums", region) { [region] in
+        scene.putLines(&$0, lines, in: region.centred(size))
+      }
+    ]
+  }
+}
