@@ -74,24 +74,12 @@ package struct ViewChangeCaptions: Sendable {
     )
   }
 
-  /// The names of the four stages of a view change, in a long and a short version.
-  package var stageNames: [[String]] {
+  /// The names of the four stages of a view change.
+  package var stageNames: [String] {
     switch replicationProtocol {
-    case .pbft:
-      [
-        ["time out", "collect VIEW-CHANGEs", "send NEW-VIEW", "check and enter"],
-        ["time out", "collect", "NEW-VIEW", "enter"],
-      ]
-    case .vr:
-      [
-        ["time out", "announce the change", "collect logs", "start the view"],
-        ["time out", "announce", "collect", "start"],
-      ]
-    case .paxos:
-      [
-        ["time out", "send PREPARE", "collect PROMISEs", "lead and re-propose"],
-        ["time out", "PREPARE", "collect", "lead"],
-      ]
+    case .pbft: ["time out", "collect VIEW-CHANGEs", "send NEW-VIEW", "check and enter"]
+    case .vr: ["time out", "announce the change", "collect logs", "start the view"]
+    case .paxos: ["time out", "send PREPARE", "collect PROMISEs", "lead and re-propose"]
     }
   }
 

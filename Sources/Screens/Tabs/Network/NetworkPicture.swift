@@ -7,14 +7,15 @@ internal import Simulation
 
 /// A drawing of the network at one instant.
 ///
-/// Messages and link faults appear as labels, which are placed along the links without overlapping.
+/// Messages appear as short marks and link faults as labels, placed along the links without overlapping.
 struct NetworkPicture {
   struct Label {
     let region: Region
     let spans: [Span]
     let pair: NodePair
-    /// The messages that the label represents; empty if it names a link fault.
-    let messages: [Envelope]
+    /// The message that the label represents; nil if it names a link fault.
+    let message: Envelope?
+    var isShortMark: Bool = false
   }
 
   let region: Region
@@ -31,7 +32,7 @@ struct NetworkPicture {
 
   init(_ region: Region, _ layout: NetworkLayout) {
     (self.region, self.layout) = (region, layout)
-    labelPlacer = LabelPlacer(region, obstacles: layout.nodes.map(\.region), gap: 2)
+    labelPlacer = LabelPlacer(region, obstacles: layout.nodes.map(\.region), gap: 1)
   }
 
   /// Adds a label, and returns whether there was room for it.
@@ -41,7 +42,7 @@ struct NetworkPicture {
   /// position, so 0.5 centres the label.
   mutating func addLabel(
     _ texts: [[Span]], over cells: [Position], leftFraction: Double, _ pair: NodePair,
-    _ messages: [Envelope]
+    message: Envelope? = nil, isShortMark: Bool = false
   ) -> Bool {
     for spans in texts {
       for cell in cells {
@@ -51,7 +52,10 @@ struct NetworkPicture {
         else {
           continue
         }
-        labels.append(Label(region: labelRegion, spans: spans, pair: pair, messages: messages))
+        labels.append(
+          Label(
+            region: labelRegion, spans: spans, pair: pair, message: message,
+            isShortMark: isShortMark))
         return true
       }
     }
@@ -92,7 +96,18 @@ extension NetworkDrawing {
         picture.faults[edge.pair] = (condition, affectedLinks.count == 1 ? affectedLinks[0] : nil)
       }
     }
-    addMessages(to: &picture)
+    // The labels that the user has asked for come first, and the faults before the short marks.
+    let messages: [Envelope] = visibleMessages
+    let labelled: [Envelope] = fullyLabelled(among: messages)
+    addMessages(labelled, to: &picture, hasFullLabels: true)
+    addFaultLabels(to: &picture)
+    let labelledIDs: [Int] = labelled.map(\.id)
+    addMessages(
+      messages.filter { !labelledIDs.contains($0.id) }, to: &picture, hasFullLabels: false)
+    return picture
+  }
+
+  private func addFaultLabels(to picture: inout NetworkPicture) {
     for edge in picture.layout.links where picture.showsFault(of: edge.pair) {
       guard let (condition, onlyDirection) = picture.faults[edge.pair] else { continue }
       let isHighlighted: Bool = [edge.pair.first, edge.pair.second].contains {
@@ -105,114 +120,7 @@ extension NetworkDrawing {
         ]
       _ = picture.addLabel(
         texts.map { [Span(symbolPrefix + $0, style(condition)).highlighted(if: isHighlighted)] },
-        over: edge.segment.cells(near: 0.5, within: 0.5), leftFraction: 0.5, edge.pair, [])
-    }
-    return picture
-  }
-
-  /// The messages in flight at the simulated time being displayed, starting with the selected
-  /// message.
-  private var visibleMessages: [Envelope] {
-    let noLongerInFlight: [Envelope] = (scene.playback.stepAnimation?.inFlight ?? []).filter {
-      old in
-      !scene.inFlight.contains { $0.id == old.id }
-    }
-    let messages: [Envelope] =
-      scene.playback.stepAnimation == nil
-      ? scene.inFlight
-      : (noLongerInFlight + scene.inFlight).filter {
-        $0.sent <= scene.now && $0.due ?? scene.now >= scene.now
-      }
-    guard let selectedID = selectedMessage?.id else {
-      return messages.filter(scene.pointedItems.includes)
-        + messages.filter { !scene.pointedItems.includes($0) }
-    }
-    return messages.filter { $0.id == selectedID } + messages.filter { $0.id != selectedID }
-  }
-
-  /// Returns how far a message has travelled along its link, from 0 to 1.
-  ///
-  /// A message that the network is holding back stays near its sender.
-  func travelledFraction(_ envelope: Envelope) -> Double {
-    envelope.due.map { scene.now.fraction(from: envelope.sent, to: $0) } ?? 0.2
-  }
-
-  private func addMessages(to picture: inout NetworkPicture) {
-    var groups: [(messages: [Envelope], cell: Position, path: Segment)] = []
-    let segments: [NodePair: Segment] = Dictionary(
-      uniqueKeysWithValues: picture.layout.links.map { ($0.pair, $0.segment) })
-    for envelope in visibleMessages where !scene.omitsLink(envelope.from, envelope.to) {
-      guard let segment = segments[NodePair(envelope.from, envelope.to)] else {
-        picture.hiddenMessageCount += 1
-        continue
-      }
-      let path: Segment =
-        envelope.from < envelope.to ? segment : Segment(from: segment.end, to: segment.start)
-      let cell: Position = path.cell(at: travelledFraction(envelope))
-      // Messages on the same link share one label if they are close together in the same screen
-      // row.
-      let nearbyGroupIndex: Int? = groups.firstIndex {
-        $0.cell.y == cell.y && abs($0.cell.x - cell.x) < 20 && $0.messages[0].link == envelope.link
-      }
-      if let nearbyGroupIndex {
-        groups[nearbyGroupIndex].messages.append(envelope)
-      } else {
-        groups.append(([envelope], cell, path))
-      }
-    }
-    for (messages, _, path) in groups {
-      let firstEnvelope: Envelope = messages[0]
-      let deltaX: Int = path.end.x - path.start.x
-      let isHorizontal: Bool = abs(deltaX) > 3 * abs(path.end.y - path.start.y)
-      let arrow: Unicode.Scalar =
-        isHorizontal
-        ? deltaX > 0 ? glyphs.arrowRight : glyphs.arrowLeft
-        : path.end.y > path.start.y ? glyphs.arrowDown : glyphs.arrowUp
-      let labelAlignment: Double =
-        !isHorizontal
-        ? 0.5 : deltaX > 0 ? travelledFraction(firstEnvelope) : 1 - travelledFraction(firstEnvelope)
-      let texts: [[Span]] = messageLabels(
-        messages, arrow: arrow, showsEndpoints: picture.layout.hub == nil && !scene.omitsDetails
-      )
-      .map { $0.highlighted(if: messages.contains(where: scene.highlights.includes)) }
-      // The selected message is placed first, and its label may go anywhere on its link.
-      let cells: [Position] = path.cells(
-        near: travelledFraction(firstEnvelope),
-        within: firstEnvelope.id == selectedMessage?.id
-          || scene.pointedItems.includes(firstEnvelope) ? 1 : 0.4)
-      if !picture.addLabel(
-        texts, over: cells, leftFraction: labelAlignment,
-        NodePair(firstEnvelope.from, firstEnvelope.to), messages)
-      {
-        picture.hiddenMessageCount += messages.count
-      }
-    }
-  }
-
-  /// Returns alternative labels for a group of messages, such as `[PREPARE A R1→R2]►`, from longest
-  /// to shortest.
-  ///
-  /// A suffix such as `+2` counts the group's other messages. `showsEndpoints` adds the sender and
-  /// the recipient, which a ring layout needs because its links cross.
-  private func messageLabels(_ messages: [Envelope], arrow: Unicode.Scalar, showsEndpoints: Bool)
-    -> [[Span]]
-  {
-    let firstEnvelope: Envelope = messages[0]
-    let style: Style =
-      firstEnvelope.id == selectedMessage?.id
-      ? scene.style(firstEnvelope.message).bold.reverse : scene.style(firstEnvelope.message).bold
-    let body: [Span] = messageName(firstEnvelope, style)
-    let extraCountSuffix: String = messages.count > 1 ? " +\(messages.count - 1)" : ""
-    let endpointsText: String =
-      showsEndpoints
-      ? " \(firstEnvelope.link.ends.from)\(text(glyphs.sent))\(firstEnvelope.link.ends.to)" : ""
-    let abbreviatedLabels: [[Span]] =
-      firstEnvelope.isHeld ? [[Span("held " + firstEnvelope.message.kind.abbreviation, style)]] : []
-    return ([body, Array(body.prefix(1))] + abbreviatedLabels).map { name in
-      let label: [Span] =
-        [Span("[", style)] + name + [Span(extraCountSuffix + endpointsText + "]", style)]
-      return arrow == glyphs.arrowRight
-        ? label + [Span(text(arrow), style)] : [Span(text(arrow), style)] + label
+        over: edge.segment.cells(near: 0.5, within: 0.5), leftFraction: 0.5, edge.pair)
     }
   }
 

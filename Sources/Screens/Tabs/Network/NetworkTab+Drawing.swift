@@ -42,7 +42,7 @@ struct NetworkDrawing: Drawing {
 
   /// Draws a link in a pattern that shows its condition.
   ///
-  /// A healthy link is dotted, or solid if selected. A slow, duplicating or held link is dashed,
+  /// A healthy link is solid. A slow, duplicating or held link is dashed,
   /// and a lossy link has gaps. A cut or partitioned link is drawn as two stubs.
   private func drawLink(
     _ buffer: inout CellBuffer, _ edge: NetworkLayout.Edge, _ condition: LinkCondition?
@@ -50,11 +50,11 @@ struct NetworkDrawing: Drawing {
     let isSelected: Bool = edge.pair == selectedLink
     let (pattern, parts): (Segment.Pattern, [ClosedRange<Double>]) =
       switch condition?.kind {
-      case nil: (isSelected ? .solid : .dotted, [0...1])
+      case nil: (.solid, [0...1])
       case .slow, .duplicating, .held: (.dashed, [0...1])
       case .lossy: (.solid, [0...0.1, 0.22...0.32, 0.45...0.55, 0.68...0.78, 0.9...1])
       case .cut: (.solid, [0...0.3, 0.7...1])
-      case .partitioned: (.dotted, [0...0.2, 0.8...1])
+      case .partitioned: (.solid, [0...0.2, 0.8...1])
       }
     let style: Style = isSelected ? Style(.focus) : condition.map(style) ?? Style(.frame)
     for part in parts {
@@ -71,18 +71,8 @@ struct NetworkDrawing: Drawing {
       let client: Client = world.clients[id.index]
       let name: Span = scene.nameLabel(of: id).highlighted(
         if: scene.highlights.includes(node: node.principal))
-      let availableWidth: Int = region.columns - name.columns
-      let waitingLabel: Span =
-        world.hasOnlyDigests(at: client)
-        ? Span(
-          firstFitting(availableWidth, ["digests only", "digests", "dig.", "dig"]), Style(.notice))
-        : scene.voteLabel(world.replyVotes(at: client), width: availableWidth)
-      let stateLabel: Span =
-        scene.omitsDetails
-        ? ""
-        : client.outstandingRequest != nil
-          ? waitingLabel
-          : client.lastAcceptedReply == nil ? "" : Span(text(glyphs.done), .success)
+      let isAnswered: Bool = client.outstandingRequest == nil && client.lastAcceptedReply != nil
+      let stateLabel: Span = isAnswered && !scene.omitsDetails ? .symbol(glyphs.done, .success) : ""
       scene.putLines(
         &buffer, [firstFitting(region.columns, [[name, stateLabel], [name]])], in: region)
     case .replica(let id) where region.rows < 3:
@@ -139,7 +129,7 @@ struct NetworkDrawing: Drawing {
     }
     let hiddenMessagesNote: [Span] =
       picture.hiddenMessageCount > 0
-      ? [Span("  +\(picture.hiddenMessageCount) more in flight", .muted)] : []
+      ? [Span("  \(picture.hiddenMessageCount) not drawn", .muted)] : []
     buffer.put(hiddenMessagesNote, endingAt: row.endX, y: row.y)
     var captionTexts: [String] =
       picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)"] } ?? []
@@ -168,8 +158,13 @@ struct NetworkDrawing: Drawing {
     }
     let captionCandidates: [[Span]] =
       captionTexts.isEmpty ? [[]] : captionTexts.map { [Span($0 + "   ")] }
-    let lines: [[Span]] = (0...shortcuts.count).reversed().flatMap { count in
-      captionCandidates.map { $0 + scene.keyHints(shortcuts.prefix(count)) }
+    let marks: [Span] = selectedLink == nil && selectedMessage == nil ? markLegend(picture) : []
+    // The legend of the marks matters more than the keys.
+    let legends: [[Span]] = marks.isEmpty ? [[]] : [marks + ["   "], []]
+    let lines: [[Span]] = legends.flatMap { legend in
+      (0...shortcuts.count).reversed().flatMap { count in
+        captionCandidates.map { $0 + legend + scene.keyHints(shortcuts.prefix(count)) }
+      }
     }
     scene.putLines(
       &buffer, [firstFitting(row.columns - hiddenMessagesNote.columns, lines)],
@@ -179,9 +174,7 @@ struct NetworkDrawing: Drawing {
   private func clickTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let picture: NetworkPicture = networkPicture(region)
     if let label = picture.labels.first(where: { $0.region.contains(position) }) {
-      // A label may stand for several messages. If one of them is already selected, it is first in
-      // `label.messages`, so the click keeps it selected.
-      return label.messages.first.map { .message($0.id) }
+      return label.message.map { .message($0.id) }
         ?? .selectableItem(.onTab(NetworkAction.chooseLink(label.pair)))
     }
     if let node = picture.layout.nodes.first(where: { $0.region.contains(position) }) {

@@ -1,6 +1,20 @@
 internal import Evidence
 internal import PBFT
 
+/// How an entry of the view-change table names its phase, from the widest style to the narrowest.
+enum EntryStyle: CaseIterable {
+  /// `B pre-prepared`
+  case words
+  /// `B pre-prep.`
+  case shortWords
+  /// The symbol of the logs, below a heading such as `seq 5`.
+  case symbols
+  /// The symbol of the logs, below a heading such as `5`.
+  case narrowSymbols
+
+  var usesWords: Bool { self == .words || self == .shortWords }
+}
+
 /// The layout of the table of VIEW-CHANGE messages: which columns fit in a given width, and where
 /// they go.
 ///
@@ -20,7 +34,8 @@ struct ViewChangeColumns {
   let recipientColumns: [(column: ViewChangeTable.Column, span: Range<Int>)]
   /// Whether the sequence-number columns have space for long labels, such as `seq 5` instead of
   /// `5`.
-  let usesLongLabels: Bool
+  var usesLongLabels: Bool { entryStyle != .narrowSymbols }
+  let entryStyle: EntryStyle
   /// Whether there is space to show each delivery status as a word rather than a symbol.
   let showsDeliveryStatusAsText: Bool
   let hiddenSequenceCount, hiddenRecipientCount: Int
@@ -30,18 +45,19 @@ struct ViewChangeColumns {
   /// The preferred width of each part of the table, excluding the gap after it.
   struct PreferredWidths {
     let senderColumnWidth, checkpointColumnWidth: Int
-    let wideSequenceColumnWidth, narrowSequenceColumnWidth: Int
+    /// The width of a sequence-number column in each style.
+    let entryWidth: (EntryStyle) -> Int
     /// The preferred total width of the checkpoint and sequence-number columns, which leaves room
     /// for text that spans them.
     let contentColumnsWidth: Int
     let statusSymbolWidth: Int
   }
 
-  private static let statusTextWidth: Int = 9
+  static let statusTextWidth: Int = 9
 
   init(
-    _ table: ViewChangeTable, _ preferred: PreferredWidths, width: Int, sequence: SequenceNumber?,
-    column: ViewChangeTable.Column?
+    _ table: ViewChangeTable, recipients: [ViewChangeTable.Column], _ preferred: PreferredWidths,
+    width: Int, sequence: SequenceNumber?, column: ViewChangeTable.Column?
   ) {
     senderColumnRange = 0..<preferred.senderColumnWidth
     let contentsStartX: Int = preferred.senderColumnWidth + 1
@@ -51,18 +67,19 @@ struct ViewChangeColumns {
     // The divider takes two columns, and the last column needs no gap after it.
     let availableWidth: Int = width - sequenceColumnsX - 1
     let (sequenceCount, recipientCount): (Int, Int) = (
-      table.sequences.count, table.deliveryColumns.count
+      table.sequences.count, recipients.count
     )
     func columnsFit(_ entry: Int, _ cell: Int, sequences: Int = table.sequences.count) -> Bool {
       max(sequences * (entry + 1), 8) + recipientCount * (cell + 1) <= availableWidth
     }
     showsDeliveryStatusAsText = columnsFit(
-      preferred.narrowSequenceColumnWidth, Self.statusTextWidth, sequences: min(sequenceCount, 4))
+      preferred.entryWidth(.narrowSymbols), Self.statusTextWidth, sequences: min(sequenceCount, 4))
     let recipientColumnWidth: Int =
       showsDeliveryStatusAsText ? Self.statusTextWidth : preferred.statusSymbolWidth
-    usesLongLabels = columnsFit(preferred.wideSequenceColumnWidth, recipientColumnWidth)
-    let sequenceColumnWidth: Int =
-      usesLongLabels ? preferred.wideSequenceColumnWidth : preferred.narrowSequenceColumnWidth
+    entryStyle =
+      EntryStyle.allCases.first { columnsFit(preferred.entryWidth($0), recipientColumnWidth) }
+      ?? .narrowSymbols
+    let sequenceColumnWidth: Int = preferred.entryWidth(entryStyle)
     let minSequenceAreaWidth: Int = max(min(sequenceCount, 3) * (sequenceColumnWidth + 1), 8)
     let visibleRecipientCount: Int = min(
       recipientCount, max((availableWidth - minSequenceAreaWidth) / (recipientColumnWidth + 1), 2))
@@ -72,7 +89,7 @@ struct ViewChangeColumns {
       sequenceCount, max(remainingWidth / (sequenceColumnWidth + 1), 1))
     // Use wider gaps between columns if there is space.
     let gap: Int =
-      usesLongLabels && showsDeliveryStatusAsText
+      entryStyle == .words && showsDeliveryStatusAsText
         && columnsFit(sequenceColumnWidth + 2, recipientColumnWidth + 2) ? 3 : 1
     let firstSequenceIndex: Int = ListViewport.startIndex(
       centring: table.sequences.firstIndex { $0 == sequence } ?? sequenceCount - 1,
@@ -91,12 +108,12 @@ struct ViewChangeColumns {
         preferred.contentColumnsWidth - (sequenceColumnsX - contentsStartX),
         remainingWidth - visibleRecipientCount * (gap - 1)))
     contentColumnsRange = contentsStartX..<sequenceColumnsX + sequenceAreaWidth
-    let scrollableColumns: [ViewChangeTable.Column] = Array(table.deliveryColumns.dropFirst())
+    let scrollableColumns: [ViewChangeTable.Column] = Array(recipients.dropFirst())
     let skippedColumnCount: Int = ListViewport.startIndex(
       centring: scrollableColumns.firstIndex { $0 == column } ?? 0, of: scrollableColumns.count,
       in: max(visibleRecipientCount - 1, 0))
     recipientColumns =
-      (table.deliveryColumns.prefix(1)
+      (recipients.prefix(1)
       + scrollableColumns.dropFirst(skippedColumnCount).prefix(max(visibleRecipientCount - 1, 0)))
       .enumerated().map { index, column in
         let x: Int = sequenceColumnsX + sequenceAreaWidth + 2 + index * (recipientColumnWidth + gap)

@@ -69,38 +69,56 @@ extension ViewChangeGrid {
       ? [] : [TextSegment(columns: deliveryRange, spans: [Span(notSentText, .muted)])]
     return ViewChangeLine(
       [label, divider] + (row.hasEntries ? messageContentCells(of: row) : [])
-        + deliveryCells(of: row)
+        + (listsCopiesOfNewView ? [] : deliveryCells(of: row))
         + notSentNotice)
+  }
+
+  /// The backups that the NEW-VIEW has been sent to, or withheld from.
+  private var recipientsOfNewView: [ViewChangeTable.Column] {
+    table.deliveryColumns.filter(table.newViewRows[0].hasSentMessage)
+  }
+
+  private var listsCopiesOfNewView: Bool { omitsRecipients && !recipientsOfNewView.isEmpty }
+
+  /// Lists the copies of the NEW-VIEW, such as `to R0 in flight`, as many around the selected one as fit.
+  private var copiesOfNewView: [TextSegment] {
+    let recipients: [ViewChangeTable.Column] = recipientsOfNewView
+    let start: Int = columns.contentColumnsRange.lowerBound
+    let prefixWidth: Int = recipients.map { "to \($0.recipient) ".columns }.max() ?? 0
+    let copyWidth: Int = prefixWidth + ViewChangeColumns.statusTextWidth + 2
+    let moreWidth: Int = recipients.count * copyWidth > width - start ? "99 more".columns : 0
+    let count: Int = min(max((width - start - moreWidth) / copyWidth, 1), recipients.count)
+    let selected: Int? = recipients.firstIndex { selectedItem == .delivery(.newView(0), $0) }
+    let first: Int = ListViewport.startIndex(
+      centring: selected ?? 0, of: recipients.count, in: count)
+    var segments: [TextSegment] = []
+    for (index, column) in recipients[first..<first + count].enumerated() {
+      let x: Int = start + index * copyWidth
+      segments.append(
+        TextSegment(columns: x..<x + prefixWidth, spans: [Span("to \(column.recipient)", .label)]))
+      let span: Range<Int> = x + prefixWidth..<x + copyWidth - 2
+      if let cell = deliveryCell(of: table.newViewRows[0], to: column, in: span, usesWords: true) {
+        segments.append(cell)
+      }
+    }
+    guard count < recipients.count else { return segments }
+    let x: Int = start + count * copyWidth
+    let more: Span = Span("\(recipients.count - count) more", .muted)
+    return segments + [TextSegment(columns: x..<x + moreWidth, spans: [more])]
   }
 
   /// The table's footer line, with the NEW-VIEW's status.
   ///
-  /// If there is room, it shows the timers of the replicas whose current view is `table.view`. In
-  /// PBFT with signatures, it also labels the min-s and max-s columns once those values are known.
+  /// It lists the copies of the NEW-VIEW or, if there is room, the timers of the replicas whose
+  /// current view is `table.view`.
   var footer: ViewChangeLine {
     var segments: [TextSegment] = [
       TextSegment(
         columns: columns.senderColumnRange,
-        spans: [Span(captions.statusLabel(for: table.newViewRows[0]), .muted)]),
-      divider,
+        spans: [Span(captions.statusLabel(for: table.newViewRows[0]), .muted)])
     ]
-    if let newViewDerivation = table.derivations.first, newViewDerivation.areProposalsDetermined,
-      !newViewDerivation.viewChanges.isEmpty,
-      newViewDerivation.decisionWithMACs == nil
-    {
-      segments.append(
-        TextSegment(columns: columns.checkpointColumnRange, spans: [Span("min-s", .muted)]))
-      if let maxSColumn = columns.sequenceColumns.first(where: {
-        $0.n == newViewDerivation.expectedProposals.maxS
-      }
-      ),
-        maxSColumn.n > newViewDerivation.expectedProposals.minS
-      {
-        segments.append(
-          TextSegment(
-            columns: maxSColumn.span.lowerBound..<columns.dividerX, spans: [Span("max-s", .muted)]))
-      }
-    }
+    if listsCopiesOfNewView { return ViewChangeLine(segments + copiesOfNewView) }
+    segments.append(divider)
     var timerBars: [TextSegment] = []
     for (column, span) in columns.recipientColumns
     where scene.world.summary(of: column.recipient).view == table.view {
@@ -133,7 +151,8 @@ extension ViewChangeGrid {
     }.map {
       "\(drawing.symbol(of: $0)) \(captions.statusLabel(for: $0))"
     }.uniqued()
-    let logEntries: [String] = drawing.logLegend(columns.sequenceColumns.map(\.n), in: table)
+    let logEntries: [String] = drawing.logLegend(
+      columns.sequenceColumns.map(\.n), in: table, style: columns.entryStyle)
     var legendEntries: [String] = logEntries.prefix(1) + deliveryEntries + logEntries.dropFirst()
     while legendEntries.count > 1, legendEntries.joined(separator: "   ").columns > width {
       legendEntries.removeLast()

@@ -17,15 +17,16 @@ struct ViewChangeGrid {
   var scene: Scene { drawing.scene }
   let table: ViewChangeTable
   let captions: ViewChangeCaptions
-  private let selectedItem: ViewChangeItem?
+  let selectedItem: ViewChangeItem?
   let width: Int
   private let hasExecutionMarks: Bool
   let columns: ViewChangeColumns
+  /// Whether some backups have no column, so that the copies of the NEW-VIEW are listed below it.
+  let omitsRecipients: Bool
 
   init(
     _ drawing: ViewChangeDrawing, _ table: ViewChangeTable, _ captions: ViewChangeCaptions,
-    selectedItem: ViewChangeItem?,
-    width: Int
+    selectedItem: ViewChangeItem?, recipients: [ViewChangeTable.Column], width: Int
   ) {
     (self.drawing, self.table, self.captions, self.selectedItem, self.width) = (
       drawing, table, captions, selectedItem, width
@@ -37,13 +38,16 @@ struct ViewChangeGrid {
         table.sequences.contains { !drawing.executionMark($0, in: row).isEmpty }
       }
 
-    func entryWidth(isWide: Bool) -> Int {
+    omitsRecipients = recipients.count < table.deliveryColumns.count
+    func entryWidth(_ style: EntryStyle) -> Int {
       let headingWidth: Int =
-        table.sequences.last.map { isWide ? $0.label.columns : "\($0.number)".columns } ?? 0
-      // An entry of an old log keeps its place when brackets appear around it.
-      return table.rows.reduce(max(headingWidth, table.requestFates == nil ? 0 : 4)) { width, row in
+        table.sequences.last.map {
+          style == .narrowSymbols ? "\($0.number)".columns : $0.label.columns
+        } ?? 0
+      let leastWidth: Int = table.requestFates == nil ? 0 : Self.leastWidthOfOldEntry(style)
+      return table.rows.reduce(max(headingWidth, leastWidth)) { width, row in
         table.sequences.reduce(width) {
-          max($0, drawing.cell($1, of: row, in: table, isWide: isWide).columns)
+          max($0, drawing.cell($1, of: row, in: table, style: style).columns)
         }
       }
     }
@@ -54,11 +58,11 @@ struct ViewChangeGrid {
       captions.senderHeading + table.newViewRows.indices.map(captions.name) + ["R0 timed out  "]
     let preferredWidths: ViewChangeColumns.PreferredWidths = ViewChangeColumns.PreferredWidths(
       senderColumnWidth: (labelWidths + senderColumnTexts.map(\.columns)).max() ?? 0,
-      checkpointColumnWidth: captions.checkpointOrViewHeading.map(\.columns).max() ?? 0,
-      wideSequenceColumnWidth: entryWidth(isWide: true),
-      narrowSequenceColumnWidth: entryWidth(isWide: false),
+      checkpointColumnWidth: drawing.showsCheckpoints(in: table)
+        ? captions.checkpointOrViewHeading.map(\.columns).max() ?? 0 : 0,
+      entryWidth: entryWidth,
       contentColumnsWidth: 26,
-      statusSymbolWidth: (table.deliveryColumns.count > 8 || width < 56)
+      statusSymbolWidth: (recipients.count > 8 || width < 56)
         && table.members.count <= 10
         ? 2 : 3)
     // Scroll to the selected sequence number. With no selection, scroll to the lowest disputed one,
@@ -70,7 +74,17 @@ struct ViewChangeGrid {
     let selectedColumn: ViewChangeTable.Column? =
       if case .delivery(_, let column) = selectedItem { column } else { nil }
     columns = ViewChangeColumns(
-      table, preferredWidths, width: width, sequence: sequenceToShow, column: selectedColumn)
+      table, recipients: recipients, preferredWidths, width: width, sequence: sequenceToShow,
+      column: selectedColumn)
+  }
+
+  /// An entry of an old log keeps its place when its phase changes or brackets appear around it.
+  private static func leastWidthOfOldEntry(_ style: EntryStyle) -> Int {
+    switch style {
+    case .words: " B pre-prepared".columns
+    case .shortWords: "<B committed>".columns
+    case .symbols, .narrowSymbols: "<B#>".columns
+    }
   }
 
   private var headingStyle: Style { Style(.label, .bold) }
@@ -162,7 +176,7 @@ struct ViewChangeGrid {
     return lines
   }
 
-  private func clickTarget(_ item: ViewChangeItem) -> ClickTarget {
+  func clickTarget(_ item: ViewChangeItem) -> ClickTarget {
     .selectableItem(.onTab(ViewChangeAction.choose(item)))
   }
 
@@ -237,7 +251,7 @@ struct ViewChangeGrid {
       row.hasEntries || table.requestFates != nil
       ? drawing.indent(in: table) + [Span(Screens.text(scene.glyphs.empty), .muted)] : []
     return columns.sequenceColumns.map { n, span in
-      var spans: [Span] = drawing.cell(n, of: row, in: table, isWide: columns.usesLongLabels)
+      var spans: [Span] = drawing.cell(n, of: row, in: table, style: columns.entryStyle)
       if spans.isEmpty { spans = empty }
       if row.isUnusedByPrimary || row.status == .crashed { spans = [Span(spans.text, .muted)] }
       return TextSegment(
@@ -304,45 +318,40 @@ struct ViewChangeGrid {
 
   func deliveryCells(of row: Row) -> [TextSegment] {
     columns.recipientColumns.compactMap { column, span in
-      guard let delivery = row.deliveries[column] else { return nil }
-      let (statusWord, category): (String, DeliveryStatus.Category) = (
-        captions.statusLabel(for: delivery), delivery.record.status.category
-      )
-      guard !statusWord.isEmpty else { return nil }
-      let symbol: String = drawing.symbol(of: delivery)
-      let isOwnMessage: Bool = delivery.record.status == .own
-      let candidateLabels: [String] =
-        delivery.laterView != nil
-        ? [statusWord, symbol]
-        : isOwnMessage
-          ? [statusWord, "-"]
-          : (category.isPending ? [] : ["\(statusWord) \(symbol)"]) + [statusWord, symbol]
-      let style: Style =
-        isOwnMessage || category == .notNeeded
-        ? .muted
-        : delivery.needsAcknowledgement || delivery.laterView != nil
-          ? Style(.notice)
-          : category == .counted
-            ? .success : category.isPending || category == .kept ? .plain.bold : .fault
-      let copy: MessageCopy = MessageCopy(
-        id: delivery.record.id, kind: delivery.kind, from: .replica(row.sender),
-        to: .replica(column.recipient))
-      let deliveryItem: ViewChangeItem = .delivery(row.id, column)
-      return TextSegment(
-        columns: span,
-        spans: [
-          Span(
-            columns.showsDeliveryStatusAsText
-              ? firstFitting(span.count, candidateLabels)
-              : candidateLabels[candidateLabels.count - 1],
-            style.markedAsChanged(if: delivery.record.step == scene.world.step && !isOwnMessage)
-          )
-          .highlighted(
-            if: !isOwnMessage && !isHighlighted(row)
-              && scene.highlights.includes(copy, table.view, nil))
-        ],
-        target: row.hasSentMessage(in: column) ? clickTarget(deliveryItem) : nil,
-        isSelected: selectedItem == deliveryItem)
+      deliveryCell(of: row, to: column, in: span, usesWords: columns.showsDeliveryStatusAsText)
     }
+  }
+
+  func deliveryCell(
+    of row: Row, to column: ViewChangeTable.Column, in span: Range<Int>, usesWords: Bool
+  ) -> TextSegment? {
+    guard let delivery = row.deliveries[column] else { return nil }
+    let statusWord: String = captions.statusLabel(for: delivery)
+    guard !statusWord.isEmpty else { return nil }
+    let isOwnMessage: Bool = delivery.record.status == .own
+    let symbol: String = isOwnMessage ? "-" : drawing.symbol(of: delivery)
+    let label: String = usesWords ? firstFitting(span.count, [statusWord, symbol]) : symbol
+    let copy: MessageCopy = MessageCopy(
+      id: delivery.record.id, kind: delivery.kind, from: .replica(row.sender),
+      to: .replica(column.recipient))
+    let isNew: Bool = delivery.record.step == scene.world.step && !isOwnMessage
+    let isPointedAt: Bool =
+      !isOwnMessage && !isHighlighted(row) && scene.highlights.includes(copy, table.view, nil)
+    let item: ViewChangeItem = .delivery(row.id, column)
+    return TextSegment(
+      columns: span,
+      spans: [
+        Span(label, style(of: delivery).markedAsChanged(if: isNew)).highlighted(if: isPointedAt)
+      ],
+      target: row.hasSentMessage(in: column) ? clickTarget(item) : nil,
+      isSelected: selectedItem == item)
+  }
+
+  private func style(of delivery: ViewChangeTable.Delivery) -> Style {
+    let category: DeliveryStatus.Category = delivery.record.status.category
+    if delivery.record.status == .own || category == .notNeeded { return .muted }
+    if delivery.needsAcknowledgement || delivery.laterView != nil { return Style(.notice) }
+    if category == .counted { return .success }
+    return category.isPending || category == .kept ? .plain.bold : .fault
   }
 }

@@ -68,7 +68,8 @@ struct ViewChangeDrawing: Drawing {
       captions(of: table), tab.selectedItem(in: table)
     )
     let grid: ViewChangeGrid = ViewChangeGrid(
-      self, table, captions, selectedItem: item, width: size.columns)
+      self, table, captions, selectedItem: item,
+      recipients: shownRecipients(in: table, selecting: item), width: size.columns)
     var freeRows: Int = size.rows
     func reserveRows(_ lines: [ViewChangeLine]) -> [ViewChangeLine] {
       guard lines.count <= freeRows else { return [] }
@@ -84,16 +85,9 @@ struct ViewChangeDrawing: Drawing {
     freeRows -= replicaRowCount + 2
     let heading: [ViewChangeLine] = reserveRows([grid.headings[0]]) + [grid.headings[1]]
     let stageLines: [ViewChangeLine] = reserveRows(
-      text: stageLine(table, captions, width: size.columns))
+      text: stageLine(table, captions))
     let footer: [ViewChangeLine] =
       table.hasBegun || table.sequences.isEmpty ? reserveRows([grid.footer]) : []
-    // If the table already highlights the selected replica, the "Selected:" caption adds little, so
-    // important notes get screen rows before the caption does.
-    let isSelectedReplicaInTable: Bool =
-      item == nil && table.viewChangeRows.contains { $0.sender == scene.replica }
-    var caption: [ViewChangeLine] =
-      isSelectedReplicaInTable
-      ? [] : reserveRows(text: selectionCaption(table, width: size.columns))
     let title: [ViewChangeLine] = reserveRows([titleLine(table, captions, width: size.columns)])
     let gapAbove: [ViewChangeLine] =
       size.rows >= table.members.count + 16 ? reserveRows([ViewChangeLine()]) : []
@@ -110,17 +104,10 @@ struct ViewChangeDrawing: Drawing {
     }
     let legend: [ViewChangeLine] = reserveRows(text: grid.legend)
     let selectedSequence: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
-    var notes: NoteLayout = NoteLayout(
-      captions.notes(selecting: selectedSequence), width: size.columns,
-      hint: "\(scene.keyLabel(.actionsMenu)) and Show details list them all")
-    notes.addNotes(upTo: .rejection, rows: &freeRows)
-    if isSelectedReplicaInTable {
-      caption = reserveRows(text: selectionCaption(table, width: size.columns))
-    }
-    notes.lengthenFates(rows: &freeRows)
+    let notes: NoteLayout = noteLayout(
+      captions, selecting: selectedSequence, Size(columns: size.columns, rows: freeRows))
+    freeRows -= notes.lines.count
     let gapBelow: [ViewChangeLine] = reserveRows([ViewChangeLine()])
-    if !display.isBigMode { notes.addNotes(upTo: .background, rows: &freeRows) }
-    if !display.isBigMode, size.rows >= 24 { notes.addNotes(upTo: .detail, rows: &freeRows) }
     let firstVisibleIndex: Int = ListViewport.startIndex(
       centring: selectedRowIndex(in: table, item), of: table.viewChangeRows.count,
       in: replicaRowCount)
@@ -145,9 +132,27 @@ struct ViewChangeDrawing: Drawing {
         grid.separator(remark: remarks.filter { !$0.isEmpty }.joined(separator: " "))
       ] + newViewLines + footer
       + legend
-    let padding: [ViewChangeLine] = Array(repeating: ViewChangeLine(), count: max(freeRows, 0))
-    return [title, stageLines, gapAbove, body, gapBelow, notes.lines, padding, caption].flatMap(
-      \.self)
+    return [title, stageLines, gapAbove, body, gapBelow, notes.lines].flatMap(\.self)
+  }
+
+  /// Chooses the sentences below the table, which share the screen's rows of prose with the events.
+  private func noteLayout(
+    _ captions: ViewChangeCaptions, selecting selected: SequenceNumber?, _ size: Size
+  ) -> NoteLayout {
+    var notes: [ViewChangeNote] = captions.notes(selecting: selected)
+    // A stop or an outcome is the one text, unless the user asks about a sequence number.
+    if scene.mainText == .stop || scene.mainText == .outcome {
+      notes.removeAll { $0.importance != .selectedSequence }
+    }
+    var layout: NoteLayout = NoteLayout(
+      notes, width: size.columns,
+      hint: "\(scene.keyLabel(.actionsMenu)) and Show details list them all")
+    let eventRows: Int = scene.showsSummaryOfEvents || world.gravestViolation != nil ? 2 : 1
+    var rows: Int = min(size.rows, BodyLayout.maxProseRows - eventRows)
+    layout.addNotes(upTo: .rejection, rows: &rows)
+    layout.lengthenFates(rows: &rows)
+    if !display.isBigMode { layout.addNotes(upTo: .background, rows: &rows) }
+    return layout
   }
 
   /// Returns the index of the replica row that scrolling must keep visible.
@@ -206,58 +211,13 @@ struct ViewChangeDrawing: Drawing {
     ]
   }
 
-  /// Returns a line that lists the four stages of a view change, with a tick after each completed
-  /// stage.
-  ///
-  /// The current stage has an arrow, or a cross if the view change was abandoned.
-  func stageLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions, width: Int)
-    -> [Span]
-  {
-    func line(_ names: [String], gap: String, isNumbered: Bool) -> [Span] {
-      let stages: [[Span]] = names.enumerated().map { index, name in
-        let text: String = isNumbered ? "\(index + 1) \(name)" : name
-        if index < table.completedStageCount {
-          return [Span("\(text) \(Screens.text(glyphs.done))", .success)]
-        }
-        guard index == table.completedStageCount else { return [Span(text, .muted)] }
-        return [
-          table.isAbandoned
-            ? Span("\(text) \(Screens.text(glyphs.rejected))", .fault)
-            : Span("\(Screens.text(glyphs.arrowRight)) \(text)", Style(.viewChange, .bold))
-        ]
-      }
-      return Array(stages.joined(separator: [Span(gap)]))
-    }
-    let numberedLines: [[Span]] = captions.stageNames.flatMap { names in
-      ["    ", "   ", "  "].map { line(names, gap: $0, isNumbered: true) }
-    }
-    return firstFitting(
-      width,
-      numberedLines
-        + ["  ", " "].map {
-          line(captions.stageNames[captions.stageNames.count - 1], gap: $0, isNumbered: false)
-        })
-  }
-
-  /// Returns the caption that names the selected item and lists its keyboard shortcuts.
-  private func selectionCaption(_ table: ViewChangeTable, width: Int) -> [Span] {
-    let selection: SelectedItem = tab.selection(in: scene)
-    var hints: [(Action, String)] = []
-    if case .replica(let id) = selection {
-      if table.hasBegun, !table.items.isEmpty {
-        hints.append((.onTab(ViewChangeAction.move(1)), "select a message"))
-      }
-      if !world.isCrashed(id) { hints.append((.fireTimer, "time out now")) }
-    }
-    hints.append((.actionsMenu, "actions and details"))
-    let idSuffix: String = selection.copies.first?.id.map { " (#\($0))" } ?? ""
-    let selectionLabel: [Span] = [
-      Span("Selected: ", .label), Span(selection.name + idSuffix + "   "),
-    ]
-    return firstFitting(
-      width,
-      (0...hints.count).reversed().map { selectionLabel + scene.keyHints(hints.prefix($0)) } + [
-        [selectionLabel[1]]
-      ])
+  /// Returns a line that names the current one of the four stages of a view change.
+  func stageLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions) -> [Span] {
+    let names: [String] = captions.stageNames
+    let index: Int = table.completedStageCount
+    guard index < names.count else { return [Span("Complete", .success)] }
+    let stage: String = "\(index + 1) of \(names.count): \(names[index])"
+    return table.isAbandoned
+      ? [Span("Given up at stage \(stage)", .fault)] : [Span("Stage \(stage)", Style(.viewChange))]
   }
 }

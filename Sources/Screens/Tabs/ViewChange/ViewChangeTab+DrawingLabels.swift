@@ -29,11 +29,12 @@ extension ViewChangeDrawing {
     return symbolsText.isEmpty ? [] : [symbolsText]
   }
 
+  /// Returns the symbol for a delivery; a tick is left to mean that a request was executed.
   func symbol(of delivery: ViewChangeTable.Delivery) -> String {
-    delivery.laterView != nil
-      ? text(glyphs.arrowRight)
-      : text(
-        scene.glyph(of: delivery.needsAcknowledgement ? .kept : delivery.record.status.category))
+    if delivery.laterView != nil { return text(glyphs.delivery.rightReorderingMark) }
+    let category: DeliveryStatus.Category =
+      delivery.needsAcknowledgement ? .kept : delivery.record.status.category
+    return text(category == .counted ? glyphs.received : scene.glyph(of: category))
   }
 
   private func spans(of entry: ViewChangeTable.Entry, isWide: Bool) -> [Span] {
@@ -62,7 +63,7 @@ extension ViewChangeDrawing {
 extension ViewChangeDrawing {
   /// Returns a cell of the table: for a PBFT replica, its old log's entry and what it has reported.
   func cell(
-    _ n: SequenceNumber, of row: ViewChangeTable.Row, in table: ViewChangeTable, isWide: Bool
+    _ n: SequenceNumber, of row: ViewChangeTable.Row, in table: ViewChangeTable, style: EntryStyle
   ) -> [Span] {
     guard case .viewChange = row.id, let logs = table.requestFates?.oldLogs else {
       let executed: [Span] =
@@ -71,13 +72,16 @@ extension ViewChangeDrawing {
         : world.executedDigest(at: n, by: row.sender).map {
           [Span(scene.shortRequestLabel($0), .muted)]
         } ?? []
-      let entry: [Span] = row.entries[n].map { spans(of: $0, isWide: isWide) } ?? executed
+      let entry: [Span] =
+        row.entries[n].map { spans(of: $0, isWide: style != .narrowSymbols) } ?? executed
       return entry.isEmpty ? [] : indent(in: table) + entry + executionMark(n, in: row)
     }
     let cell: LogCell? = logs[n]?.cells[row.sender.index]
     let logged: [Span] =
       (cell?.digest.map { [name($0)] } ?? [])
-      + (cell?.stateBeforeViewChange.map { [LogColumnDrawing(scene: scene).symbol(of: $0)] } ?? [])
+      + (cell?.stateBeforeViewChange.map {
+        [phase($0, style: style, followsLetter: cell?.digest != nil)]
+      } ?? [])
     switch row.entries[n] {
     case .preparedOrAccepted(let digest, let view)?:
       // An entry that is only pre-prepared is from a later view than its report.
@@ -86,11 +90,13 @@ extension ViewChangeDrawing {
       // Before view 2, every report is from view 0.
       let showsView: Bool =
         table.view.numberInEpoch > 1 && !formatter.isUnproposedBogusDigest(digest)
+      let hasExecuted: Bool = cell?.state == .checkpointed && !executionMark(n, in: row).isEmpty
       let report: [Span] =
         [Span(text(glyphs.log.reportStart))]
         + (isLogged
           ? logged
-          : [name(digest)] + (cell?.state == .checkpointed ? executionMark(n, in: row) : []))
+          : [name(digest)]
+            + (hasExecuted ? [phase(.reached(.executed), style: style, followsLetter: true)] : []))
         + [Span(text(glyphs.log.reportEnd) + (showsView ? view.map { "v" + $0.name } ?? "" : ""))]
       return isLogged || cell?.digest == nil ? report : [" "] + logged + report
     case .prePrepared(let digest)?:
@@ -99,11 +105,22 @@ extension ViewChangeDrawing {
     }
   }
 
+  /// Returns an entry's state as a word, or as the symbol that it has in the logs.
+  private func phase(_ state: LogCell.State, style: EntryStyle, followsLetter: Bool) -> Span {
+    let symbol: Span = LogColumnDrawing(scene: scene).symbol(of: state)
+    guard style.usesWords else { return symbol }
+    let isShortened: Bool = style == .shortWords && state == .reached(.prePrepared)
+    let word: String = isShortened ? "pre-prep." : formatter.name(of: state)
+    return Span((followsLetter ? " " : "") + word, symbol.style)
+  }
+
   /// Returns the space that aligns a letter with those in brackets.
   func indent(in table: ViewChangeTable) -> [Span] { table.requestFates == nil ? [] : [" "] }
 
   /// Returns the meanings of the marks in the cells of some sequence numbers.
-  func logLegend(_ numbers: [SequenceNumber], in table: ViewChangeTable) -> [String] {
+  func logLegend(_ numbers: [SequenceNumber], in table: ViewChangeTable, style: EntryStyle)
+    -> [String]
+  {
     guard let logs = table.requestFates?.oldLogs else { return [] }
     let entries: [ViewChangeTable.Entry] = table.viewChangeRows.flatMap { row in
       numbers.compactMap { row.entries[$0] }
@@ -123,6 +140,7 @@ extension ViewChangeDrawing {
     if entries.contains(where: { if case .prePrepared = $0 { true } else { false } }) {
       legend.append("(Q) reported as pre-prepared")
     }
+    guard !style.usesWords else { return legend }
     return legend
       + cells.compactMap(\.stateBeforeViewChange).uniqued().map {
         "\(LogColumnDrawing(scene: scene).symbol(of: $0).text) \(formatter.name(of: $0))"

@@ -14,7 +14,7 @@ extension ViewChangeTab {
     // Of a long list of sequence numbers, show about five, as the tab does.
     let width: Int = table.sequences.count > 8 ? 56 + 10 * table.deliveryColumns.count : 400
     let grid: ViewChangeGrid = ViewChangeGrid(
-      drawing, table, captions, selectedItem: nil, width: width)
+      drawing, table, captions, selectedItem: nil, recipients: table.deliveryColumns, width: width)
     let columns: ViewChangeColumns = grid.columns
     let senders: [ViewChangeLine] = table.viewChangeRows.map(grid.viewChangeLine(for:))
     let newViews: [ViewChangeLine] =
@@ -43,7 +43,7 @@ extension ViewChangeTab {
     }
     return TabSummary(
       titleLines: [
-        drawing.title(captions, width: 100), drawing.stageLine(table, captions, width: 100),
+        drawing.title(captions, width: 100), drawing.stageLine(table, captions),
       ],
       grids: [
         summaryGrid(
