@@ -9,18 +9,20 @@ package struct LogGlyphs: Hashable, Sendable {
   package let heldBack: Unicode.Scalar
   /// The brackets around an entry that a VIEW-CHANGE reports as prepared.
   package let reportStart, reportEnd: Unicode.Scalar
-  /// Marks an entry that correct replicas have executed with different requests.
-  package let fork: Unicode.Scalar
+  /// Marks a fork in the logs, or a wrong result that a client has accepted.
+  package let violation: Unicode.Scalar
 
   static let unicode: LogGlyphs = LogGlyphs(
     proposed: "▂", prepared: "◢", committed: "▇", gap: "□", withheld: "◇", tentative: "≈",
     rolledBack: "←", checkpointed: "░", fetched: "↓", stableCheckpoint: "▼",
-    unstableCheckpoint: "▽", times: "×", heldBack: "■", reportStart: "‹", reportEnd: "›", fork: "!")
+    unstableCheckpoint: "▽", times: "×", heldBack: "■", reportStart: "‹", reportEnd: "›",
+    violation: "!")
 
   static let ascii: LogGlyphs = LogGlyphs(
     proposed: "_", prepared: "=", committed: "#", gap: "%", withheld: "/", tentative: "^",
     rolledBack: "<", checkpointed: ":", fetched: "v", stableCheckpoint: "@",
-    unstableCheckpoint: "o", times: "&", heldBack: "|", reportStart: "{", reportEnd: "}", fork: "x")
+    unstableCheckpoint: "o", times: "&", heldBack: "|", reportStart: "{", reportEnd: "}",
+    violation: "x")
 }
 
 extension Glyphs {

@@ -56,7 +56,8 @@ extension [Span] {
 
   /// Whether the space at `position` is next to a `+` or `=` that stands between two words.
   ///
-  /// Such a space is part of a formula like `2f + 1 = 3`, which should stay on one line.
+  /// Such a space is part of a formula like `2f + 1 = 3`, which should stay on one line. So is
+  /// the space before a unit of time.
   private static func isInFormula(_ position: Int, of graphemes: ArraySlice<Grapheme>) -> Bool {
     func isNonBlank(_ index: Int) -> Bool {
       graphemes.indices.contains(index) && !graphemes[index].firstCell.isBlank
@@ -68,6 +69,16 @@ extension [Span] {
       return ["+", "="].contains(graphemes[operatorIndex].firstCell.glyph)
     }
     return isOperator(position - 1) || isOperator(position + 1)
+      || isBeforeSeconds(position, of: graphemes)
+  }
+
+  /// Whether the space at `position` stands between a number and its unit, as in `0.4 s`.
+  private static func isBeforeSeconds(_ position: Int, of graphemes: ArraySlice<Grapheme>) -> Bool {
+    func glyph(at index: Int) -> Unicode.Scalar {
+      graphemes.indices.contains(index) ? graphemes[index].firstCell.glyph : " "
+    }
+    return ("0"..."9").contains(glyph(at: position - 1)) && glyph(at: position + 1) == "s"
+      && !glyph(at: position + 2).properties.isAlphabetic
   }
 
   /// Whether a line may break between two characters that have no space between them.

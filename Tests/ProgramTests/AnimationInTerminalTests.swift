@@ -11,7 +11,7 @@ extension ProgramInTerminal {
       try await tmux.waitForText("select a link")
       try tmux.press("e", "Right", "Right")
       try await tmux.waitForText("R0 equivocates: seq 1 is A for R1 and R2, B for R3.")
-      try await tmux.waitForText("[PRE-PREPARE B R0→R3]")
+      try await tmux.waitForText("pp = PRE-PREPARE")
       try tmux.press("D")
       try await tmux.waitForText("conflict:")
       try tmux.press("*", "*", "*", "Space")
@@ -27,7 +27,7 @@ extension ProgramInTerminal {
       try tmux.press("S-Left")
       try await tmux.waitForText("After 1 s, alice has no result")
       try tmux.press("O")
-      try await tmux.waitForText("Space: play")
+      try await tmux.waitForText("space play")
       try tmux.press("PageDown", "PageDown")
       try await tmux.waitForText("2/10 alice's REQUEST is lost")
     }

@@ -49,9 +49,14 @@ extension ProgramInTerminal {
       try runningProgram.terminal.press("Enter")
       try await runningProgram.terminal.waitForText("saved: ")
       try runningProgram.dismissNotice()
+      try runningProgram.type("#")
       let screenBeforeKill = try await runningProgram.waitUntilScreenMatches()
+      try runningProgram.type("#")
+      try await runningProgram.waitUntilScreenMatches()
 
       var resumedProgram = try await runningProgram.killAndResume()
+      try await resumedProgram.waitUntilScreenMatches()
+      try resumedProgram.type("#")
       let screen = try await resumedProgram.waitUntilScreenMatches()
       let history = resumedProgram.model.history
       for frame in [screenBeforeKill, screen] {

@@ -13,7 +13,7 @@ extension ProgramInTerminal {
       let runningProgram = try await MirroredTerminal.launch(columns: 100, rows: 28)
       try runningProgram.terminal.type(":load 300ms")
       try runningProgram.terminal.press("Enter")
-      try await runningProgram.terminal.waitForText("load 300ms")
+      try await runningProgram.terminal.waitForText("step 2/2")
       try runningProgram.terminal.type(":run 99999s")
       try runningProgram.terminal.press("Enter")
       try await runningProgram.terminal.waitForText("Esc stops")

@@ -66,7 +66,7 @@ extension MirroredTerminal {
       let slotRows = pane.matches(of: #/(\d+) +[A-Z] +(pre-prepared|prepared|committed|executed)/#)
       let expectsSlotRows =
         replica.lastExecuted > .zero || replica.log.slots.contains { $0.prePrepare != nil }
-      #expect(log.contains(#/[A-Z] ?[▂▄▇✓]/#) == expectsSlotRows, "\(context): \(log)")
+      #expect(log.contains(#/[A-Z] ?[▂◢▇✓]/#) == expectsSlotRows, "\(context): \(log)")
       #expect(!slotRows.isEmpty || pane.contains(#/no proposal|pre-prep\./#), "\(context): \(pane)")
       for match in slotRows {
         let n = SequenceNumber(Int(match.output.1) ?? 0)

@@ -14,7 +14,7 @@ extension ProgramInTerminal {
       let screen = try runningProgram.terminal.screen()
 
       for expectedText in [
-        "R0 ★ primary", "R1 backup", "R2 backup", "R3 backup", "b what if", "Waiting for", "? help",
+        "primary R0", "R0 ★ no proposal", "R3   no proposal", "b what if", "Waiting for", "? help",
       ] {
         #expect(screen.contains(expectedText))
       }

@@ -61,7 +61,7 @@ extension ProgramInTerminal {
       try runningProgram.press(.backspace, "BSpace")
       try runningProgram.press(.backspace, "BSpace")
       try runningProgram.press(.enter, "Enter")
-      #expect(try await runningProgram.waitUntilScreenMatches().contains("put \"账\" \"é主\""))
+      #expect(try await runningProgram.waitUntilScreenMatches().contains("\"账\" to \"é主\""))
       // Switch to the Cluster tab before quitting with q, because on the Start tab that key would
       // start a search.
       try runningProgram.terminal.press("C", "q")
@@ -75,16 +75,16 @@ extension ProgramInTerminal {
       var runningProgram = try await startCrashDemo(80, 24)
       // The tab bar lists Compare only for scenarios with several simulations.
       for tab in Tab.allCases where tab != .compare {
-        // At 80 columns, two tabs are hidden behind a "more" button, so reaching a tab can take two
-        // clicks.
-        for _ in 0..<2 where runningProgram.model.tab != tab {
-          let tabBarText = runningProgram.expectedScreen.split(
-            separator: "\n", omittingEmptySubsequences: false)[
-              1]
-          let nameRange = try #require(
-            tabBarText.firstRange(of: tab.title) ?? tabBarText.firstRange(of: "more"))
-          try runningProgram.click(
-            tabBarText.distance(from: tabBarText.startIndex, to: nameRange.lowerBound), 1)
+        // A tab that is not in the bar is in the list behind "more…".
+        for _ in 0..<3 where runningProgram.model.tab != tab {
+          let rows = runningProgram.expectedScreen.split(
+            separator: "\n", omittingEmptySubsequences: false)
+          let isListOpen = runningProgram.model.window != nil
+          let inBar = rows[1].contains(tab.title) ? tab.title : "more…"
+          let name = isListOpen ? "\(tab.shortcutKey)  \(tab.title)" : inBar
+          let y = try #require(rows.indices.dropFirst().first { rows[$0].contains(name) })
+          let nameRange = try #require(rows[y].firstRange(of: name))
+          try runningProgram.click(rows[y][..<nameRange.lowerBound].count, y)
           try await runningProgram.waitUntilScreenMatches()
         }
         #expect(runningProgram.model.tab == tab)

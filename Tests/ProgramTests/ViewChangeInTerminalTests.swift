@@ -14,8 +14,8 @@ extension ProgramInTerminal {
       try runningProgram.type("]]]]V2f3f")
       try runningProgram.press(.down, "Down")
       #expect(
-        try await runningProgram.waitUntilScreenMatches().contains(
-          "the VIEW-CHANGE from R3 to R1"))
+        try await runningProgram.waitUntilScreenMatches().contains(#/R3 timed out .*\[in flight\]/#)
+      )
       try runningProgram.type("g2")
       try runningProgram.press(.down, "Down")
       try runningProgram.type("g")

@@ -38,7 +38,7 @@ extension ViewChangeCaptions {
       table.hasBegun ? notesOnWaitingReplicas(pbftFormatter) : []
     var notes: [ViewChangeNote] = [
       ViewChangeNote(
-        .progress,
+        isNewViewOnItsWay ? .background : .progress,
         [true, false].map {
           pbftFormatter.progressSummary(byName: $0, withPrimary: waitingReplicaNotes.isEmpty)
         })
@@ -60,6 +60,13 @@ extension ViewChangeCaptions {
       + (table.hasBegun
         ? table.record.viewChanges.flatMap(pbftFormatter.lines) : pbftFormatter.explanation)
     return notes + detailLines.map { ViewChangeNote(.detail, [$0]) }
+  }
+
+  /// Whether the one NEW-VIEW is sent and nobody has rejected it, so that the table says it all.
+  private var isNewViewOnItsWay: Bool {
+    guard table.newViewRows.count == 1, let row = table.newViewRows.first else { return false }
+    let isRejected: Bool = row.deliveries.values.contains { $0.record.status.category == .rejected }
+    return row.status == .sent && !isRejected
   }
 
   /// Returns notes on what the new primary and the backups are waiting for.

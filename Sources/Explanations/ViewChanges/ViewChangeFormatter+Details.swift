@@ -110,7 +110,7 @@ extension ViewChangeFormatter {
   var nothingToProposeText: String {
     settings.usesMACs
       ? "O is empty: V claims nothing as prepared above the checkpoint"
-      : "O is empty: V has no prepared certificate above min-s"
+      : "O is empty: V has no prepared certificate above the checkpoint"
   }
 
   private var noViewChangesText: String {

@@ -25,7 +25,7 @@ struct OverlapDrawing: Drawing {
   }
 
   private var conclusion: [Span] {
-    isIntroductory ? [] : [Span(words.conclusion, overlap.isFailure ? .fault : .plain)]
+    isIntroductory ? [] : [Span(words.conclusion, overlap.isFailure ? Style(.notice) : .plain)]
   }
 
   private func rows(cellWidth: Int) -> [Row] {

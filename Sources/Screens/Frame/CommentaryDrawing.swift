@@ -34,14 +34,6 @@ struct CommentaryDrawing: Drawing {
 
   func noticeRowCount(_ columns: Int) -> Int { noticeSpans(columns).wrapped(width: columns).count }
 
-  private var showsEvents: Bool {
-    switch scene.mainText {
-    case .events: true
-    case .instruction: !scene.isAtLatestStop || scene.teachingAids.tour != nil
-    case .stop, .outcome: false
-    }
-  }
-
   /// Returns the lines of text that fit into `size`.
   ///
   /// When space is short, a notice has priority. Next come an invariant violation, the user's note,
@@ -56,7 +48,9 @@ struct CommentaryDrawing: Drawing {
       return lines
     }
     let noticeLines: [[Span]] = allocateRows(noticeSpans(size.columns))
-    guard showsEvents, !scene.omitsDetails else { return allocateRows(noteSpans) + noticeLines }
+    guard scene.showsEvents, !scene.omitsDetails else {
+      return allocateRows(noteSpans) + noticeLines
+    }
     let mayBeBold: Bool = scene.mainText == .events && noticeLines.isEmpty
     let violation: [Span] = violationSpans(isBold: mayBeBold)
     let eventStyle: Style = mayBeBold && violation.isEmpty ? .plain.bold : .plain
@@ -76,6 +70,13 @@ struct CommentaryDrawing: Drawing {
       lines += waitingRows(size.columns, atMost: freeRows).flatMap { allocateRows([Span($0)]) }
     }
     return lines + noticeLines
+  }
+
+  /// Returns the rows that the last event and a violation need, to a limit of two.
+  func leastRowCount(columns: Int) -> Int {
+    guard world.gravestViolation == nil else { return 2 }
+    let wordings: [[Span]] = headlineTexts.map { stopLabel + [Span($0)] }
+    return min(leastRowCount(of: wordings, columns: columns), 2)
   }
 
   /// A summary of several events gets two rows or more; a single event has a wording for one.
@@ -129,7 +130,7 @@ struct CommentaryDrawing: Drawing {
       if let step = scene.historyCache.scannedUpToStep {
         return [Span("searching the history: step \(step) of \(history.step)", Style(.notice))]
       }
-      guard showsEvents, !scene.isRunning, scene.upcomingCommand != nil else { return [] }
+      guard scene.showsEvents, !scene.isRunning, scene.upcomingCommand != nil else { return [] }
       return [Span(firstFitting(columns, upcomingCommandTexts), Style(.notice))]
     }
     let errorPrefix: String = notice.isError ? "\(text(glyphs.rejected)) " : ""

@@ -28,12 +28,14 @@ struct FooterRanking {
 
   private let isNodeSelected: Bool
   private let isInMessageList: Bool
+  private let isOnViewChangeTab: Bool
   /// The kinds, most important first.
   private let importance: [Kind]
 
   init(_ model: Model, selection: SelectedItem) {
     isNodeSelected = selection.isNode
     isInMessageList = model.cursor.focus == .messages
+    isOnViewChangeTab = model.tab == .viewChange
     let isLive: Bool = model.isRunning || model.isIdle
     let motion: Kind = isLive ? .traffic : .step
     let essentials: [Kind] =
@@ -89,6 +91,7 @@ struct FooterRanking {
     case .undo: .undo
     case .startOver: .startOver
     case .endView: .selection
+    case .fireTimer where isOnViewChangeTab: .selection
     case .actionsMenu where !isNodeSelected: .selection
     case let action where action.needsSelection && (action.actsOnMessage || !isNodeSelected):
       .selection

@@ -23,6 +23,15 @@ extension Scene {
     let hasOpenQuestion: Bool = activeQuestion?.isRevealed == false
     return hasOpenQuestion ? .instruction : .events
   }
+
+  /// Whether the last event is described, which at a task begins with the user's first step.
+  var showsEvents: Bool {
+    switch mainText {
+    case .events: true
+    case .instruction: !isAtLatestStop || teachingAids.quizSession != nil
+    case .stop, .outcome: false
+    }
+  }
 }
 
 extension SharedState {

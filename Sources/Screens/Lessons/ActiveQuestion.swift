@@ -134,7 +134,8 @@ extension LessonDrawing {
     let response = activeQuestion.response
     guard let solution = response.solution else {
       return activeQuestion.question.choices.isEmpty
-        ? [answerPrompt(activeQuestion)] : choiceLines(activeQuestion, width: width)
+        ? answerPrompt(activeQuestion).wrapped(width: width)
+        : choiceLines(activeQuestion, width: width)
     }
     var lines = response.votesPerChoice.isEmpty ? [] : choiceLines(activeQuestion, width: width)
     var answerSpans = [

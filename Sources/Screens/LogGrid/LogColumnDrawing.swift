@@ -79,7 +79,7 @@ struct LogColumnDrawing: Drawing {
       label(digest) + (cell.batchSize.map { text(glyphs.log.times) + "\($0)" } ?? "")
     if name.columns + suffix.columns + 3 <= width { name += " " }
     if column.disagreement == .fork, cell.state == .reached(.executed) {
-      symbol = .symbol(glyphs.log.fork, Style(.alert))
+      symbol = .symbol(glyphs.log.violation, Style(.alert))
     } else if case .reached = cell.state, cell.isInProgress {
       symbol.text = String(
         repeating: symbol.text, count: max(width - name.columns - suffix.columns, 1))

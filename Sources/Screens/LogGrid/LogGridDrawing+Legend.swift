@@ -49,7 +49,7 @@ extension LogGridDrawing {
     let logs: [ReplicaLog] = scene.logGrid.logs
     let disagreements: [LogGrid.Disagreement] = axis.columns.compactMap(\.column.disagreement)
     add(
-      .symbol(glyphs.log.fork, Style(.alert)), "executed different requests",
+      .symbol(glyphs.log.violation, Style(.alert)), "executed different requests",
       if: disagreements.contains(.fork))
     add(
       .symbol(glyphs.notEqualSign, Style(.alert)), "conflict",
@@ -102,7 +102,10 @@ extension LogColumnDrawing {
       (symbol(of: .withheld), "logged by a faulty \(formatter.terms.primary), but not sent"),
       (.symbol(word: "A\(text(glyphs.log.times))3"), "a batch of three requests"),
       (.symbol(glyphs.notEqualSign), "different requests were proposed for this sequence number"),
-      (.symbol(glyphs.log.fork, .fault), "a fork: correct replicas executed different requests"),
+      (
+        .symbol(glyphs.log.violation, .fault),
+        "a fork: correct replicas executed different requests"
+      ),
       (.symbol(word: "1-10"), "ten columns that are alike, folded into one"),
     ]
     if world.supports(.checkpoints) {

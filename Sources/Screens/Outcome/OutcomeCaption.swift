@@ -55,7 +55,7 @@ struct OutcomeCaption: Drawing {
       [Span(" \(text(glyphs.ellipsis)) ", .muted)] + scene.keyHints([(.explainProgress, "more")])
     let words: [Substring] = reason.text.split(separator: " ")
     let clauseEnds: [Int] = words.indices.filter {
-      words[$0].hasSuffix(".") || words[$0].hasSuffix(";")
+      [".", ";", ","].contains(words[$0].suffix(1))
     }
     // No more words than cells can fit, which bounds the work for a very long text.
     for end in clauseEnds.reversed() where end < width * region.rows / 2 {

@@ -1,3 +1,4 @@
+internal import Evidence
 internal import Explanations
 internal import PBFT
 internal import Simulation
@@ -65,9 +66,11 @@ extension Model {
     ]
     actions.insert(contentsOf: cellActions, at: 1)
     actions += [equivocationAction(for: id), silenceAction(for: id)]
+    let suggestsTimeout: Bool = tab == .viewChange && !world.isLeading(id)
     actions.append(
       OfferedAction(
-        action: .fireTimer, title: "Time out now", commands: [.fire(.replica(id), .viewChange)]))
+        action: .fireTimer, title: "Time out now", hint: suggestsTimeout ? "time out" : nil,
+        commands: [.fire(.replica(id), .viewChange)]))
     if let administrator = world.administrator {
       let change: MembershipChange = world.suggestedChange(of: id)
       actions.append(

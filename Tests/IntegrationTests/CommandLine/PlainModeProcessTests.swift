@@ -100,7 +100,7 @@ import TmuxSupport
     #expect(result.output.contains("already saved: pbftscope-main-1-cluster-2.svg and"))
     #expect(try scratch.text(of: "pbftscope-main-1-cluster-2.svg").hasPrefix("<svg "))
     #expect(
-      try scratch.text(of: "pbftscope-main-1-cluster-2.txt").contains("alice requests append x a"))
+      try scratch.text(of: "pbftscope-main-1-cluster-2.txt").contains("alice asks to append"))
     #expect(try scratch.text(of: "pbftscope-main-1-cluster.txt") == "of somebody else")
   }
 

@@ -4,7 +4,7 @@ import Testing
 @Suite struct `Labels in lessons` {
   @Test(arguments: [
     ("19-lost-disk --stop 8", "former primary R0"),
-    ("19-lost-disk --stop 8 --size 140x30", "counts as faulty"),
+    ("19-lost-disk --stop 8 --size 140x30", "R2 ◆ faulty"),
     ("20-batches --stop 9", "4 requests shared 24 messages"),
     ("24-five-replicas-two-faults --stop 9", "needs 4 of 5 VIEW-CHANGEs"),
   ])

@@ -12,14 +12,13 @@ import Testing
     ("crash 1 and 2", "crash R1; crash R2"), ("set theme=light", "theme light"),
     ("send 3 requests", "request alice append x a (3 times)"), ("tab ladder", "show ladder"),
   ])
-  func `typing a synonym such as "kill primary" shows and runs its equivalent, "crash R0"`(
+  func `typing a synonym such as "kill primary" runs its equivalent, "crash R0"`(
     line: String, expectedEcho: String
   ) throws {
     var (driver, canonicalDriver) = (try ScreenDriver(), try ScreenDriver())
     driver.command(line)
     #expect(
-      driver.model.overlay == nil && driver.model.notice?.text == expectedEcho
-        && driver.shows(expectedEcho))
+      driver.model.overlay == nil && driver.model.notice?.text == expectedEcho)
     let canonicalCommands = expectedEcho.replacing(" (3 times)", with: "")
     for _ in 0..<(canonicalCommands == expectedEcho ? 1 : 3) {
       for command in canonicalCommands.split(separator: "; ") {

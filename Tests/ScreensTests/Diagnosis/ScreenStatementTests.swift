@@ -76,7 +76,7 @@ private let request = "request alice append x a"
       "world auth=macs; cut VIEW-CHANGE-ACK *>*; fire R1 view-change; fire R2 view-change; run 500ms",
       "V",
       [
-        "counted ┤ 1 of 3 3 of 3", "R1 has 1 of 3 required acknowledged",
+        "counted ┤ 1 of 3", "R1 has 1 of 3 required acknowledged",
         "If you do nothing, R3 times out",
       ], "held"
     ),

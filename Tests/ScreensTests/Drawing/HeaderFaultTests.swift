@@ -43,6 +43,7 @@ import Testing
     _ commands: [String], _ label: String
   ) throws {
     var driver = try ScreenDriver("")
+    driver.resize(84, 24)
     for command in commands { driver.command(command) }
     #expect(driver.words(of: "header").contains(label), "\(driver.text)")
   }

@@ -103,7 +103,7 @@ import Testing
     let ellipsisAndSpaces = "…" + String(repeating: " ", count: 9)
     // Check for the ellipsis alone first, which is faster and rules out most rows.
     return screen.lines(of: screen.region).filter {
-      $0.contains("…") && $0.contains(ellipsisAndSpaces)
+      $0.contains("…") && $0.replacing("more…", with: "").contains(ellipsisAndSpaces)
     }
   }
 

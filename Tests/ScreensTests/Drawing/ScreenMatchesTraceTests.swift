@@ -66,8 +66,9 @@ import Testing
         if !ClusterDrawing(scene: driver.scene).clusterLayout(BodyLayout(driver.scene).tabContent)
           .lanesRegion.isEmpty
         {
-          // Beside the diagram, a crash or the votes for a view change take the place of the phase.
-          if world.isCrashed(id) || world.viewChangeVotes(at: id) != nil { continue }
+          // Beside the diagram, a crash, a view change or not being a member replaces the phase.
+          let isAbsent = world.isCrashed(id) || !world.members.contains(id)
+          if isAbsent || world.viewChangeVotes(at: id) != nil { continue }
         } else if rows.count > 1 {
           let rowsFromFocusedSequence = rows.map {
             String($0.dropFirst().dropLast().trimmingPrefix("seq "))
@@ -97,7 +98,7 @@ import Testing
   }
 
   @Test(arguments: clusterSettings)
-  func `each in-flight message is either drawn or included in the "more in flight" count`(
+  func `each in-flight message is either drawn or counted as not drawn`(
     _ cluster: String
   ) throws {
     var (drawnCount, wellPositionedCount) = (0, 0)
@@ -105,9 +106,9 @@ import Testing
       let (network, screen, world) = (
         driver.network, draw(driver.model, driver.size), driver.model.world
       )
-      let ids = network.labels.flatMap(\.messages).map(\.id)
+      let ids = network.labels.compactMap(\.message).map(\.id)
       let hiddenCount =
-        screen.text.firstMatch(of: #/\+(\d+) more in flight/#).flatMap { Int($0.1) } ?? 0
+        screen.text.firstMatch(of: #/(\d+) not drawn/#).flatMap { Int($0.1) } ?? 0
       #expect(
         Set(ids).count == ids.count && Set(ids).isSubset(of: world.inFlight.map(\.id)), "\(context)"
       )
@@ -119,14 +120,15 @@ import Testing
           "\(context)\n\(screen.text)")
       }
       for label in network.labels {
-        guard let first = label.messages.first else { continue }
+        guard let first = label.message else { continue }
         let text = screen.lines(of: label.region)[0]
-        #expect(
-          text.contains(first.message.kind.rawValue)
-            || first.isHeld && text.contains("held \(first.message.kind.abbreviation)"),
-          "\(context)")
-        #expect(
-          text.contains("+\(label.messages.count - 1)") == (label.messages.count > 1), "\(context)")
+        if first.id == driver.model.selection.copies.first?.id, text.contains("[") {
+          #expect(text.contains(first.message.kind.rawValue), "\(context)")
+          #expect(text.contains("held") == first.isHeld, "\(context): \(text)")
+        } else {
+          #expect(text.contains(first.message.kind.abbreviation.lowercased()), "\(context)")
+          #expect(text.contains("■") == first.isHeld, "\(context)")
+        }
         guard let due = first.due, due > first.sent else { continue }
         let link = try #require(network.layout.links.first { $0.pair == label.pair }).segment
         let (start, end) = first.from < first.to ? (link.start, link.end) : (link.end, link.start)

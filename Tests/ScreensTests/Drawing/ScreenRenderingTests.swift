@@ -114,11 +114,14 @@ import Testing
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.character(" "))
     #expect(!driver.model.world.violations.isEmpty)
+    var steppedDriver = driver
+    steppedDriver.press(.step)
     for (columns, rows) in Self.sizes + [(60, 18)] {
       let text = driver.render(columns, rows).text
       let header = text.split(separator: "\n")[0]
       #expect(header.contains("VIOLATED") && header.contains("2/1"), "at \(columns)x\(rows)")
-      #expect(text.contains("agreement is violated at seq 1:"), "at \(columns)x\(rows)")
+      let afterStop = steppedDriver.render(columns, rows).text
+      #expect(afterStop.contains("agreement is violated at seq 1:"), "at \(columns)x\(rows)")
     }
     try expectGolden(driver.render(64, 20), "violated-64x20")
     try expectGolden(driver.render(80, 24), "violated-80x24")

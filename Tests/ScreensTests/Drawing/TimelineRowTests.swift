@@ -51,14 +51,13 @@ import Testing
     var driver = try ScreenshotState.changed.driver()
     driver.press(.end)
     let row = driver.timeline(160, 45)
-    // The bar marks the crash (✗), the start of a view change (V), the entry into view 1 (1) and
-    // the current step (●).
-    #expect(row.firstMatch(of: #/├[━V]*✗[━V]*V[━V]*1[━V]*●/#) != nil, "\(row)")
+    // The bar marks the crash (✗), the entry into view 1 and the current step (●).
+    #expect(row.firstMatch(of: #/├━*✗━*view 1━*●/#) != nil, "\(row)")
     driver.press(.home, .home)
-    #expect(driver.timeline(160, 45).firstMatch(of: #/●─*✗[─V]*V[─V]*1[─V]*┤/#) != nil)
+    #expect(driver.timeline(160, 45).firstMatch(of: #/●─*✗─*view 1─*┤/#) != nil)
     driver.press(.character("i"))
     let asciiRow = driver.timeline(160, 45)
-    #expect(asciiRow.firstMatch(of: #/@-*x[-V]*V[-V]*1[-V]*\+/#) != nil, "\(asciiRow)")
+    #expect(asciiRow.firstMatch(of: #/@-*x-*view 1-*\+/#) != nil, "\(asciiRow)")
   }
 
   @Test
@@ -154,7 +153,8 @@ import Testing
         try #require(driver.model.history.step > last)
         visitedSteps.append(driver.model.history.step)
       }
-      #expect(isLongRun ? visitedSteps.count <= end : visitedSteps.count == end + 1)
+      #expect(
+        isLongRun && columns < end ? visitedSteps.count <= columns : visitedSteps.count == end + 1)
       driver.press(.character(">"))
       #expect(driver.shows("this is the last step simulated so far"))
       for step in visitedSteps.dropLast().reversed() {

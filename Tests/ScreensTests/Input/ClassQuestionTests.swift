@@ -31,11 +31,11 @@ import Testing
     for sender in [first, second] {
       #expect(driver.pressKeys("\(sender) down g") <= 4)
       #expect(
-        driver.text.contains(try Regex("R\(sender) timed out .*│ arrived ✓")), "\(driver.text)")
+        driver.text.contains(try Regex("R\(sender) timed out .*│ arrived")), "\(driver.text)")
     }
     let omittedReplica = try #require([0, 2, 3].first { $0 != first && $0 != second })
     driver.expect(
-      "3 send NEW-VIEW ✓", "R\(omittedReplica) not in V", "R\(first) timed out",
+      "Stage 4 of 4", "R\(omittedReplica) not in V", "R\(first) timed out",
       "R\(second) timed out")
     #expect(
       driver.model.world.replicas[1].newView?.viewChanges.map(\.replica.index).sorted()
@@ -50,7 +50,8 @@ import Testing
     Question(
       "One replica executed, the others only prepared, and the primary dies",
       "1 b o n l y space e x enter } 0 c V )",
-      "R1 ★ joined 0 ‹A✓›", "R2 timed out 0 ‹A▄›", "R3 timed out 0 ‹A▄›", "NEW-VIEW (O) 0 A",
+      "R1 ★ joined ‹A executed›", "R2 timed out ‹A prepared›", "R3 timed out ‹A prepared›",
+      "NEW-VIEW (O) A",
       "A keeps seq 1"),
     Question(
       "What if the primary is only slow?", within: 6, "b s l enter )", "view 1 primary R1",

@@ -13,7 +13,7 @@ import Testing
   {
     var driver = try ScreenDriver("").withCards
     driver.type("e")
-    #expect(driver.shows("equivocate R0; request bob append x 2"))
+    #expect(driver.model.notice?.text == "equivocate R0; request bob append x 2")
     #expect(
       driver.model.history.recordedAction(after: 2)
         == .command(.request(ClientID(1), .append(key: "x", value: "2"))))
@@ -98,8 +98,7 @@ import Testing
     var driver = try ScreenDriver("").withCards
     driver.type(tab + "e")
     driver.press(.right, times: 14)
-    let phase: String = tab == "D" ? "log: prepared" : "own log: prepared"
-    #expect(driver.shows(phase) && driver.shows("R3 has another request"))
+    driver.expect(tab == "D" ? "R1 A prepared" : "own log: prepared", "R3 has another request")
   }
 
   @Test

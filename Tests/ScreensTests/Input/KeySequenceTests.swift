@@ -64,7 +64,7 @@ import Testing
     #expect(
       driver.shows(" crash R0 step 6/6 ") && driver.shows("on a new branch, keeping the old one"))
     driver.press(.character("o"))
-    #expect(driver.shows("main: branch 1 of 2") && driver.shows(" main step 9/9 "))
+    #expect(driver.shows("branch 1 of 2") && driver.timeline().contains(" step 9/9 "))
     #expect(driver.model.history.end == 9)
   }
 
@@ -80,10 +80,10 @@ import Testing
     driver.command("goto 5 of main")
     driver.press(.character("c"))
     #expect(driver.model.history.branches.count == 2 && driver.model.history.branch == 1)
-    #expect(driver.shows("crash R0 (already on branch crash-R0)"), "\(driver.text)")
+    #expect(driver.shows("crash R0 (already on branch \"crash R0\")"), "\(driver.text)")
     driver.command("goto 1 of main")
     driver.command("run 130ms")
-    #expect(driver.shows("run 130ms (already on branch main)"), "\(driver.text)")
+    #expect(driver.shows("run 130ms (already on branch 1)"), "\(driver.text)")
     driver.command("goto 1")
     driver.command("break R1 prepared 1")
     driver.command("run until alice/1 accepted")
@@ -190,7 +190,7 @@ import Testing
     driver.press(.backspace)
     driver.press(.left)
     driver.press(.character("c"))
-    #expect(driver.shows("1/3 A request arrives.") && driver.model.history.branch == 1)
+    #expect(driver.shows("R0 crashes.") && driver.model.history.branch == 1)
     driver.press(.backspace)
     #expect(driver.shows("1/3 A request arrives.") && driver.model.history.step == 1)
     driver.press(.character(" "))
@@ -216,7 +216,7 @@ import Testing
     driver.press(.character(" "))
     #expect(
       driver.text.containsWords(
-        "the lesson continues on a new branch; your changes are on main (press o to switch)"))
+        "the lesson continues on a new branch; your changes are on branch 1 (press o to switch)"))
     #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branches.count == 2)
     // Going back and forward again must reuse the new branch.
     driver.press(.backspace)

@@ -131,7 +131,7 @@ import Testing
     )
     let senderNames = newView.viewChanges.map { "\($0.replica)" }.sorted().joinedAsList()
     driver.expect(
-      "NEW-VIEW (O) 0 A",
+      "NEW-VIEW (O) A",
       "A keeps seq 1: \(senderNames) reported it as prepared")
     #expect(driver.shows("view 1  primary R1"))
   }
@@ -196,7 +196,7 @@ import Testing
       "\(driver.text)")
     driver.press(.character("o"))
     #expect(driver.model.history.branch == 0 && driver.model.history.step == originalEnd)
-    #expect(driver.shows("main: branch 1 of 2"))
+    #expect(driver.shows("branch 1 of 2"))
     driver.press(.character("T"))
     #expect(driver.shows("branched from main") || driver.shows("main") && driver.shows("drop"))
   }

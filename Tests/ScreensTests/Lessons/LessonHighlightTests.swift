@@ -28,13 +28,13 @@ import Testing
   }
 
   @Test(arguments: [
-    ("point R1 R2", "R1 R2 R1 backup R2 backup"), ("point R1 log", "R1 A B"),
+    ("point R1 R2", "R1 R2 R1 R2"), ("point R1 log", "R1 A B"),
     ("point R1 seq 11", ">H 11 no proposal"), ("point R1 values", "x = a"),
     ("point R1 timeout", "timeout 2s"), ("point R0 timers", "timer off"),
     ("point R2 watermarks", "[ ] h=0 H=10"), ("point R2 seq 1", "A 1 A executed ✓"),
     ("point alice", "alice got the result \"a\" ✓"), ("point carol", "carol has sent nothing"),
     ("point safety", "safe ✓"),
-    ("point sent PREPARE", "prepare • • • • •"), ("crash R3\npoint R3 view", "view 0"),
+    ("point sent PREPARE", "prepare • • •• • •"), ("crash R3\npoint R3 view", "view 0"),
     ("big on\npoint R0 values", "x = a"), ("show network\npoint R1 values", "x = a"),
     ("show diagram\npoint sent REQUEST alice>*", "request ►"),
     ("show quorums 2\npoint R1 prepared 2", "1 of 2"),

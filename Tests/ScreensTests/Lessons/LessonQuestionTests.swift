@@ -405,7 +405,7 @@ import Testing
       goal alice/1 accepted
       """
     var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: source)))
-    driver.press(.character(" "))
+    driver.press(.character(" "), .right)
     #expect(
       driver.showsOnWideScreen("A partition separates")
         && driver.showsOnWideScreen("type :heal") == expectsSuggestion)
@@ -417,7 +417,7 @@ import Testing
     for _ in 0..<3 { driver.press(.character("0"), .character("c")) }
     #expect(driver.showsOnWideScreen("this is command 3, but the limit is 2"))
     driver.press(.backspace)
-    #expect(driver.shows("0 of 2 commands"))
+    #expect(driver.shows("2 commands left"))
   }
 }
 

@@ -111,7 +111,7 @@ import Testing
     var byMenu = driver
     try byMenu.ask("bview now\n")
     try driver.click(on: "% change view")
-    for screen in [driver, byMenu] { screen.expect("R2 timed out 0 ‹A▄›") }
+    for screen in [driver, byMenu] { screen.expect("R2 timed out ‹A prepared›") }
   }
 
   @Test(arguments: [("n=7", "g down g g g"), ("auth=macs", "g g down g g")])
@@ -161,7 +161,7 @@ import Testing
     var driver = try ScreenDriver(lesson: Lesson(try Scenario(parsing: text)))
     driver.resize(80, 24)
     driver.pressKeys("space")
-    driver.expect("R2 [A▄")
+    driver.expect("R2 [A◢")
     let step = driver.model.history.step
     for key in [#"\ g"#, "G", "x"] {
       driver.pressKeys(key)

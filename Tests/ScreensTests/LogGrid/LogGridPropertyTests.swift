@@ -77,10 +77,10 @@ struct LogGridPropertyTests {
 
   private func marks(_ n: SequenceNumber, _ replica: Replica?) -> String {
     guard let replica else { return "" }
-    if n == replica.lowWatermark { return "●[" }
+    if n == replica.lowWatermark { return "▼[" }
     let isUnstable =
       n > replica.lowWatermark && replica.ownCheckpoints.contains { $0.sequence == n }
-    return (isUnstable ? "○" : "") + (n == replica.highWatermark ? "]" : "")
+    return (isUnstable ? "▽" : "") + (n == replica.highWatermark ? "]" : "")
   }
 
   private func allowedTexts(_ n: SequenceNumber, _ id: ReplicaID, _ scene: Scene, isFolded: Bool)
@@ -98,9 +98,9 @@ struct LogGridPropertyTests {
       let executed = world.executedDigest(at: n, by: id)
       if replica != nil, executed == nil, !isFolded { return ["↓"] }
       let isFork = world.violations.contains { $0.invariant == .agreement && $0.sequence == n }
-      guard n <= replica?.lowWatermark ?? .zero else { return cell(executed, isFork ? "✗" : "✓") }
+      guard n <= replica?.lowWatermark ?? .zero else { return cell(executed, isFork ? "!" : "✓") }
       return isFolded
-        ? ["░", "↓"] : ["░"] + (isFork ? cell(executed, "✗") : [])
+        ? ["░", "↓"] : ["░"] + (isFork ? cell(executed, "!") : [])
     }
     let unsent = world.isFaulty(id) ? ["◇"] : []
     guard let replica else {
@@ -115,11 +115,11 @@ struct LogGridPropertyTests {
     if let proposal = slot?.prePrepare {
       let old = proposal.view < replica.view ? "*" : ""
       let symbols: [Phase: String] = [
-        .prePrepared: "▂" + old, .prepared: "▄" + old, .committed: "▇",
+        .prePrepared: "▂" + old, .prepared: "◢" + old, .committed: "▇",
       ]
       return unsent + cell(proposal.digest, symbols[replica.phase(of: n)] ?? "?")
     }
-    if let certificate = slot?.certificate { return cell(certificate.digest, "▄*") }
+    if let certificate = slot?.certificate { return cell(certificate.digest, "◢*") }
     if n > replica.highWatermark { return [""] }
     if replica.log.slots.contains(where: { $0.sequence > n && $0.prePrepare != nil }) {
       return ["□"]

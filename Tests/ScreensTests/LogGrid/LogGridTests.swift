@@ -46,7 +46,7 @@ struct LogGridTests {
     let driver = try ScreenDriver(
       "", "lose CHECKPOINT *>*", "load 100ms", "run until executed 10 at all correct")
     for row in driver.logGrid.rows {
-      #expect(row[5]?.marks == "○" && row[10]?.marks == "○]" && row.line.contains("log full"))
+      #expect(row[5]?.marks == "▽" && row[10]?.marks == "▽]" && row.line.contains("log full"))
     }
   }
 
@@ -71,7 +71,7 @@ struct LogGridTests {
     for line in ["run 400ms", "honest R0", "load 100ms", "run 20s"] {
       driver.command(line)
       driver.finishPendingWork()
-      #expect(driver.logGrid[1].dropFirst() == ["A✗", "B✗", "B✗"], "\(driver.text)")
+      #expect(driver.logGrid[1].dropFirst() == ["A!", "B!", "B!"], "\(driver.text)")
       #expect(driver.shows("1 FORK") && !driver.shows("executed ✓"))
     }
     #expect(driver.model.world.latestStableCheckpoint.number > 1)
@@ -100,7 +100,7 @@ struct LogGridTests {
     #expect(driver.logGrid.rows[3].line.contains("] 7 behind"))
   }
 
-  @Test(arguments: [("19-lost-disk", 10, "✗≠B"), ("rules/checkpoint-vouched", 4, "↓")])
+  @Test(arguments: [("19-lost-disk", 10, "!≠B"), ("rules/checkpoint-vouched", 4, "↓")])
   func aBrokenRunShowsWhatWasReallyExecuted(demo: String, stop: Int, text: String) throws {
     var driver = try ScreenDriver(
       lesson: Lesson(Scenario(parsing: Checkout.text(of: "demos/\(demo).pbft"))))

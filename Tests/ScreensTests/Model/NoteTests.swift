@@ -61,7 +61,8 @@ import Testing
       let text = driver.render(columns, rows).text
       let unwrappedText = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       #expect(
-        unwrappedText.contains("breakpoint: R1 changing 1 note \"now R1 has lost its patience\""),
+        unwrappedText.contains("breakpoint: R1 changing 1")
+          && unwrappedText.contains("note \"now R1 has lost its patience\""),
         "\(text)")
     }
   }
@@ -145,7 +146,7 @@ import Testing
     for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       let text = driver.render(columns, rows).text
       let unwrappedText = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-      #expect(unwrappedText.contains(noticeEnding) && text.contains("alice requests"), "\(text)")
+      #expect(unwrappedText.contains(noticeEnding) && text.contains("alice asks"), "\(text)")
     }
   }
 

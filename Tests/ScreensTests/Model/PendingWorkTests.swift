@@ -92,7 +92,7 @@ import Testing
     #expect(driver.model.history.world == driverWithoutInput.model.history.world)
     driverWithoutInput.resize(100, 30)
     #expect(driver.render(100, 30) == driverWithoutInput.render(100, 30))
-    #expect(driver.text.containsWords("run 20s"))
+    #expect(driver.model.notice?.text == "run 20s")
   }
 
   /// A sequence of commands, most of which process many steps.
@@ -226,6 +226,6 @@ import Testing
   @Test func `a command that simulates just 100 ms finishes immediately`() throws {
     var driver = try driver()
     driver.command("run 100ms")
-    #expect(!driver.model.isWorking && driver.text.containsWords("run 100ms"))
+    #expect(!driver.model.isWorking && driver.model.notice?.text == "run 100ms")
   }
 }

@@ -21,7 +21,7 @@ import Testing
       steps.append(driver.model.history.step)
     } while driver.model.window == nil && steps.count < 20
     #expect((4...14).contains(steps.count) && steps == steps.sorted())
-    driver.expectPhrases(outcome.paragraphs + (outcome.overlap == nil ? [] : ["in both"]))
+    driver.expectWholeOutcome(outcome.paragraphs + (outcome.overlap == nil ? [] : ["in both"]))
     #expect(
       driver.lines(of: "logs").map { $0.prefix(3) } == ["seq", "R0 ", "R1 ", "R2 ", "R3 "],
       "\(driver.text)")

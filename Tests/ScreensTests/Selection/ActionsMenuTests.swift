@@ -67,21 +67,18 @@ import Testing
       "X Drop all 3 copies", "Ctrl-X Drop all 3 copies and any resent")
     driver.pressKeys("X")
     #expect(driver.model.overlay == nil && driver.commands.last == "drop each NEW-VIEW R1>* v1")
-    driver.expect("3 NEW-VIEWs to R0, R2 and R3 are lost", "[lost ⊘]")
+    driver.expect("3 NEW-VIEWs to R0, R2 and R3 are lost", "R2:[lost]")
   }
 
   @Test func `mouse clicks can select a held message, open its menu and deliver it`() throws {
     var driver = try ScreenDriver("", "crash R0", "run until R1 view 1", "hold NEW-VIEW R1>R3")
     try driver.click(on: "View change")
-    let newViewRowIndex = try #require(
-      driver.text.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {
-        $0.hasPrefix(" NEW-VIEW (O)")
-      })
-    driver.sendMouseEvent(.press, 68, newViewRowIndex)
-    driver.expect("[held]", "Selected: the NEW-VIEW from R1 to R3")
+    try driver.click(on: "held")
+    driver.expect("R3:[held]")
+    #expect(driver.model.selection.name == "the NEW-VIEW from R1 to R3")
     try driver.click(on: "held]")
     try driver.click(on: "Deliver now")
-    driver.expect("[in flight] entered ✓", "R3 enters view 1")
+    driver.expect("R2:[in flight] R3: entered", "R3 enters view 1")
   }
 
   @Test func `the / key searches the actions menu`() throws {
@@ -114,7 +111,7 @@ import Testing
     driver.pressKeys("W")
     #expect(driver.model.world.inFlight.allSatisfy { !$0.isHeld })
     driver.pressKeys("G")
-    driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
+    driver.expect("Complete", "R1, R2 and R3 entered view 1")
   }
 
   @Test func `if "drop" or "hold" matches several messages, a notice says which one was affected`()

@@ -113,8 +113,8 @@ import Testing
       let screenTextIfReplicaFocused = screen.text.contains(#/┏ R\d+/#) ? screen.text : ""
       let highlightedText = String(highlightedPositions.map { Character(screen[$0.x, $0.y].glyph) })
       #expect(
-        screenTextIfReplicaFocused.contains("┏ \(id) ") || highlightedText.contains("\(id.index)")
-          || screen.text.contains("Selected: \(id) "), context)
+        screenTextIfReplicaFocused.contains("┏ \(id) ") || highlightedText.contains("\(id.index)"),
+        context)
     case .client, .link, .messageCopy, .message:
       #expect(!screen.text.contains("┏ R"), context)
       let respondsToClick = highlightedPositions.contains { position in

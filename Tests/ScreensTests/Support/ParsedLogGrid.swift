@@ -47,8 +47,8 @@ struct ParsedLogGrid {
           let text = String(characters.prefix(end).dropFirst(column.x))
           return Entry(
             sequences: column.sequences,
-            text: text.filter { !" []●○".contains($0) }.replacing(repeatedSymbolPattern) { $0.1 },
-            marks: text.filter("[]●○".contains))
+            text: text.filter { !" []▼▽".contains($0) }.replacing(repeatedSymbolPattern) { $0.1 },
+            marks: text.filter("[]▼▽".contains))
         }
         rows.append(
           Row(opensAtStart: characters[columns[0].x - 1] == "[", entries: entries, line: lines[y]))

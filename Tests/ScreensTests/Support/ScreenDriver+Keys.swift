@@ -37,6 +37,34 @@ extension ScreenDriver {
       .joined(separator: " ")
   }
 
+  /// The words of the outcome's caption, without the bar at its edge.
+  var outcomeWords: String {
+    lines(of: "outcome").flatMap { $0.dropFirst().split(separator: " ") }.joined(separator: " ")
+  }
+
+  /// The screen and its window, with the rest of an outcome that is too long for its caption.
+  var textWithWholeOutcome: String {
+    var driver = self
+    if outcomeWords.hasSuffix("y more") { driver.type("y") }
+    driver.resize(size.columns, 120)
+    return draw(model, size).text + driver.outcomeWords + " " + driver.words(of: "window")
+  }
+
+  func expectWholeOutcome(_ phrases: [String], sourceLocation: SourceLocation = #_sourceLocation) {
+    let text = textWithWholeOutcome
+    for phrase in phrases {
+      #expect(text.containsWords(phrase), "\(phrase)\n\(text)", sourceLocation: sourceLocation)
+    }
+  }
+
+  /// The words of the window that "Show details" opens on the View change tab.
+  var viewChangeDetails: String {
+    var driver = self
+    _ = ViewChangeAction.showDetails.perform(on: &driver.model)
+    driver.resize(200, 200)
+    return driver.words(of: "window")
+  }
+
   /// A copy of this test driver with the screen switched to ASCII glyphs.
   var withASCIIGlyphs: ScreenDriver {
     var driver = self

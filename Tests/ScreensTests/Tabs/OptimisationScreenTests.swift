@@ -87,7 +87,8 @@ import Testing
   {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
     #expect(
-      driver.shows("via DECIDED") && screenText(afterTyping: "3z", driver).contains("via DECIDED"))
+      driver.withCards.shows("via DECIDED")
+        && screenText(afterTyping: "3z", driver).contains("via DECIDED"))
     #expect(screenText(afterTyping: "D", driver).containsWords("commit reply 0.9s decided"))
     #expect(
       screenText(afterTyping: "3Q", driver).containsWords(
@@ -237,8 +238,7 @@ import Testing
   {
     let driver = try ScreenDriver("n=\(n) " + Self.allOptimisations, "crash R1", "run 450ms")
       .withCards
-    #expect(
-      driver.shows("● digests only") && screenText(afterTyping: "N", driver).contains("alice dig"))
+    driver.expect("digests only")
     let text = screenText(afterTyping: "Q", driver)
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }

@@ -21,8 +21,8 @@ import Testing
       driver.model.open(history, nil)
       try driver.ask(keys)
       driver.resize(106, 44)
-      driver.expectPhrases(shown)
-      let screen = draw(driver.model, driver.size).text
+      driver.expectWholeOutcome(shown)
+      let screen = driver.textWithWholeOutcome
       for phrase in absent {
         #expect(!screen.containsWords(phrase), "\(phrase)\n\(screen)")
       }

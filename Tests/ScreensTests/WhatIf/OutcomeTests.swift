@@ -190,7 +190,7 @@ import Testing
   {
     var driver = try ScreenDriver(settings)
     try driver.ask(keys)
-    driver.expectPhrases(answer)
+    driver.expectWholeOutcome(answer)
   }
 
   @Test(arguments: ["cO", "brepl\nO", "cOyO"]) func `the left arrow returns to the question`(
@@ -242,7 +242,7 @@ import Testing
     var driver = try ScreenDriver("")
     try driver.ask("bsame wrong\nO")
     driver.press(.escape)
-    driver.expectPhrases(["alice got \"LIE\" ✗"])
+    driver.expectPhrases(["alice got \"LIE\" !"])
   }
 
   @Test func `the remedy leads to the next outcome`() throws {
@@ -295,7 +295,7 @@ import Testing
 
   @Test func `the tour does not ask for a run that an outcome has already made`() throws {
     var driver = try ScreenDriver("")
-    try driver.ask("Ib\nO")
+    try driver.ask("Ib\nO␛")
     driver.expectPhrases(["4/5 Press U to undo"])
   }
 
@@ -319,7 +319,10 @@ import Testing
   @Test func `an unsolved exercise gets no remedy, and no command is counted`() throws {
     var driver = try ScreenDriver.exercise()
     try driver.ask("O")
-    driver.expectPhrases(["alice is left waiting", "0 of 1 commands"])
+    driver.expectPhrases(["alice is left waiting"])
+    var closed = driver
+    closed.press(.escape)
+    closed.expect("1 command left")
     #expect(!driver.shows("heal"))
     try driver.ask("\n")
     #expect(driver.shows("Turning points") && !driver.shows("heal"))

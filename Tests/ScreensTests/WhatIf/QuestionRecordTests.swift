@@ -68,6 +68,7 @@ import Testing
     var driver = try ScreenDriver.demo("demos/2-primary-crash.pbft")
     try driver.ask("    blose new\nO ")
     #expect(driver.titles == ["lose NEW-VIEWs in view 1", "the lesson"])
+    driver.dismissNotice()
     #expect(driver.timeline().hasPrefix(" the lesson step") && driver.model.currentQuestion == nil)
   }
 
@@ -83,7 +84,7 @@ import Testing
   func `in an exercise, only the student's commands are taken back`(keys: String) throws {
     var driver = try ScreenDriver.demo("demos/exercises/09-choose-a-restart.pbft")
     try driver.ask(keys)
-    driver.expectPhrases(["undid `restart R2`", "0 of 1 commands"])
+    driver.expectPhrases(["undid `restart R2`", "1 command left"])
     try driver.ask("U")
     #expect(driver.model.overlay == nil && driver.model.world.faultCount == 2)
     try driver.ask("3rO")

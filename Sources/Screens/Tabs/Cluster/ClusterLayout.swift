@@ -35,6 +35,8 @@ struct ClusterLayout {
   }
 
   private static let minimumDiagramRows: Int = 10
+  /// The width at which the table fits beside the grid.
+  private static let leastColumnsForBoth: Int = 60
 
   init(_ region: Region, _ scene: Scene, cards: Cards) {
     self.init(withCardsIn: region, scene, cards: cards)
@@ -62,7 +64,9 @@ struct ClusterLayout {
     let pointed: LessonHighlights = scene.pointedItems
     let needsCards: Bool = pointed.includesCardOnlyItem && cardRows <= region.rows - clientRows
     hasCards = cardRows <= freeRows || needsCards
-    if hasCards ? cardRows > freeRows : listRows > region.rows && pointed.includesItemOutsideGrid {
+    let fitsTableAndGrid: Bool =
+      listRows <= freeRows || listRows <= region.rows && region.columns >= Self.leastColumnsForBoth
+    if hasCards ? cardRows > freeRows : !fitsTableAndGrid && pointed.includesItemOutsideGrid {
       // What the lesson points at leaves no room for the grid.
       replicasRegion = take(region.rows - clientRows)
     } else if hasCards || listRows <= freeRows {
@@ -84,7 +88,8 @@ struct ClusterLayout {
     } else if listRows <= region.rows {
       // The table and the grid share their rows.
       let tableWidth: Int =
-        region.columns < 60 ? 0 : min(max(region.columns - 44, 20), region.columns / 2)
+        region.columns < Self.leastColumnsForBoth
+        ? 0 : min(max(region.columns - 44, 20), region.columns / 2)
       let (table, grid): (Region, Region) = take(listRows).split(left: tableWidth)
       (replicasRegion, gridRegions, isGridBesideTable) = (table, [grid], tableWidth > 0)
       legendRegion = take(freeRows > 0 ? 1 : 0)

@@ -177,7 +177,11 @@ extension ClusterDrawing {
         ($1.id, ($0 == 0 ? [] : ["   "]) + clientLine($1, isLong: isLong))
       }
       if clients.count < active.count {
-        items.append((nil, [Span("   +\(active.count - clients.count) more", .muted)]))
+        let others: String =
+          clients.isEmpty
+          ? pluralised(active.count, "client")
+          : "   " + pluralised(active.count - clients.count, "more client")
+        items.append((nil, [Span(others, .muted)]))
       }
       if items.flatMap(\.spans).columns <= width - (pointed.isEmpty ? 24 : 0) { break }
     }
@@ -212,11 +216,11 @@ extension ClusterDrawing {
     }
   }
 
-  /// Returns a text such as `has 1 of 2 replies`.
+  /// Returns a text such as `1 of 2 replies`.
   private func replyCountText(of client: Client) -> String {
     let votes: VoteCount = world.replyVotes(at: client)
     let needed: String = scene.omits(.neededVotes) ? "?" : "\(votes.requiredCount)"
-    return "has \(votes.receivedCount) of \(needed) \(client.isReading ? "read " : "")replies"
+    return "\(votes.receivedCount) of \(needed) \(client.isReading ? "read " : "")replies"
   }
 
   private func clientStatusSpans(_ client: Client, isLong: Bool) -> [Span] {
@@ -230,7 +234,7 @@ extension ClusterDrawing {
     }
     return (world.proposedDigest(of: request).map { [scene.colouredLetter($0), " "] } ?? [])
       + [
-        Span(isLong ? "wants to \(request.operation.phrase), " : "", Style(.client)),
+        Span(isLong ? "wants to \(request.operation.phrase), and has " : "", Style(.client)),
         Span(replyCountText(of: client)),
         Span(world.hasOnlyDigests(at: client) ? " digests only" : "", Style(.notice)),
         Span(client.queue.isEmpty ? "" : " +\(client.queue.count) queued", .muted),

@@ -8,7 +8,7 @@ internal import Simulation
 
 /// Draws the diagram of the Cluster tab, whose labels stand in for the cards if those are hidden.
 extension ClusterDrawing {
-  func diagramParts(_ region: Region, replacesCards: Bool) -> [ScreenPart] {
+  func fittedDiagram(in region: Region, replacesCards: Bool) -> (MessageDiagram, DiagramLayout) {
     let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
     var whole: MessageDiagram = drawing.shownDiagram
     let clientRows: Int = min(
@@ -16,9 +16,15 @@ extension ClusterDrawing {
     if replacesCards {
       whole.nodes = clients(of: whole, rows: clientRows) + world.machines.map(Principal.replica)
     }
-    let (diagram, layout): (MessageDiagram, DiagramLayout) = drawing.fitted(
+    return drawing.fitted(
       whole, in: region.inset(left: 1), clientRows: clientRows,
       nameWidth: DiagramDrawing.laneLabelWidth)
+  }
+
+  func diagramParts(_ region: Region, replacesCards: Bool) -> [ScreenPart] {
+    let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
+    let (diagram, layout): (MessageDiagram, DiagramLayout) = fittedDiagram(
+      in: region, replacesCards: replacesCards)
     let plot: Region = region.inset(left: layout.plotRegion.x - region.x)
     let picture: ScreenPart = ScreenPart(
       "diagram", plot, hitTest: { drawing.target(at: $0, diagram, layout) }
@@ -95,7 +101,8 @@ extension ClusterDrawing {
     } else if let reply = client.lastAcceptedReply {
       let isWrong: Bool = hasAcceptedWrongResult(client)
       let style: Style = isWrong ? .fault : .success
-      let result: String = (isWrong ? "got wrong " : "got ") + quoted(reply.result)
+      let result: String =
+        "got " + quoted(reply.result) + (isWrong ? " " + text(glyphs.log.violation) : "")
       statuses = [result, isWrong ? "is deceived" : "is answered"].map { [Span($0, style)] }
     } else {
       statuses = []
@@ -115,9 +122,12 @@ extension Scene {
     if showsValues { return true }
     guard let lesson else { return false }
     let stops: [LessonDisplaySettings] = lesson.displaySettingsByStop
+    // Only the cards count votes, so a question about their number needs them.
+    let hidesNeededVotes: Bool = stops.contains { $0.omittedParts.contains(.neededVotes) }
     let current: Int = lesson.latestStopIndex(in: history) ?? 0
     return (stops.prefix(current + 1).reversed() + stops.dropFirst(current + 1)).lazy
       .filter { $0.tabSelection ?? .cluster == .cluster }
-      .compactMap { LessonHighlights($0.highlights, in: self.world).needsCards }.first ?? false
+      .compactMap { LessonHighlights($0.highlights, in: self.world).needsCards }.first
+      ?? hidesNeededVotes
   }
 }

@@ -14,22 +14,25 @@ struct DiagramDrawing: Drawing {
   /// If nil, the diagram shows what the cluster is currently doing.
   var selectedSubject: MessageDiagram.Subject?
 
+  /// Returns the diagram as it is drawn in a tab's region, whose last row is for the caption.
+  func fittedDiagram(in region: Region) -> (MessageDiagram, DiagramLayout) {
+    let area: Region = region.inset(left: 1, right: 1, bottom: 1)
+    let diagram: MessageDiagram = shownDiagram
+    return fitted(
+      diagram, in: area, clientRows: clientRowCount(diagram),
+      nameWidth: area.columns < 70 ? 7 : Self.laneLabelWidth)
+  }
+
   func screenPart(_ name: String, _ region: Region) -> ScreenPart {
-    let (caption, area): (Region, Region) = region.inset(horizontally: 1).split(bottom: 1)
-    func fittedDiagram() -> (MessageDiagram, DiagramLayout) {
-      let diagram: MessageDiagram = shownDiagram
-      return fitted(
-        diagram, in: area, clientRows: clientRowCount(diagram),
-        nameWidth: area.columns < 70 ? 7 : Self.laneLabelWidth)
-    }
+    let caption: Region = region.inset(horizontally: 1).split(bottom: 1).bottom
     return ScreenPart(
       name, region,
       hitTest: { position in
-        let (diagram, layout): (MessageDiagram, DiagramLayout) = fittedDiagram()
+        let (diagram, layout): (MessageDiagram, DiagramLayout) = fittedDiagram(in: region)
         return target(at: position, diagram, layout)
       }
     ) { buffer in
-      let (diagram, layout): (MessageDiagram, DiagramLayout) = fittedDiagram()
+      let (diagram, layout): (MessageDiagram, DiagramLayout) = fittedDiagram(in: region)
       drawDiagram(&buffer, diagram, layout)
       // The Diagram tab also shows the request's cost, such as its message count. The cost goes in
       // the bottom row if that row is free, and otherwise in the caption.
@@ -39,9 +42,8 @@ struct DiagramDrawing: Drawing {
       let costStyle: Style = Style.label.highlighted(if: scene.highlights.includes(.cluster(.cost)))
       let hasFreeRow: Bool = lastTimelineY < plot.endY - 1
       if hasFreeRow, !costTexts.isEmpty {
-        scene.putLines(
-          &buffer, [[Span(firstFitting(plot.columns, costTexts), costStyle)]],
-          in: plot.row(plot.rows - 1))
+        let row: Region = Region(x: caption.x, y: plot.endY - 1, columns: caption.columns, rows: 1)
+        scene.putLines(&buffer, [[Span(firstFitting(row.columns, costTexts), costStyle)]], in: row)
       }
       var line: [Span] = diagramCaption(diagram, layout, width: caption.columns)
       if !hasFreeRow {

@@ -82,7 +82,7 @@ extension DiagramDrawing {
       ])
     }
     if diagram.arrows.contains(where: diagram.isFaint) {
-      captionParts.append([Span("dotted = not used", .muted)])
+      captionParts.append([Span("faint = not used", .muted)])
     }
     if display.diagramAxis == .phases,
       diagram.columns.contains(where: { $0.content.waitingTime != nil })
@@ -142,5 +142,19 @@ extension DiagramDrawing {
       !hasOneSender && nodes.count == 2
       ? " between \(nodes[0]) and \(nodes[1])" : sender + recipient
     return ends.isEmpty && !hasOneKind ? nil : "late: \(name)\(ends)"
+  }
+}
+
+extension DiagramDrawing {
+  var legendSection: LegendSection {
+    LegendSection(
+      title: "Symbols in the diagram",
+      lines: [
+        (Span.symbol(word: Self.timeoutMark), "a timer expires"),
+        (Span.symbol(waitMark), "time passes; the heading says how much"),
+        (Span.symbol(foldMark), "rounds that are folded to save room"),
+        (Span.symbol(word: "late"), "messages that arrive after the round in which they were sent"),
+        (Span("faint", .muted), "a copy of a VIEW-CHANGE that the new primary does not use"),
+      ])
   }
 }

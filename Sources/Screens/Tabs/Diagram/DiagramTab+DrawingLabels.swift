@@ -46,6 +46,12 @@ extension DiagramDrawing {
   }
 
   private func phase(of id: ReplicaID, _ n: SequenceNumber, width: Int) -> [Span] {
-    scene.phaseLine(n, at: id, width: width, padsLetters: false)
+    let line: [Span] = scene.phaseLine(n, at: id, width: width, padsLetters: false)
+    let progress: SequenceProgress = world.progress(of: n, at: id)
+    let lacksLetter: Bool =
+      line.count == 1 && progress.phase == .prePrepared && progress.detail == nil
+    guard lacksLetter, scene.logGrid.column(n).disagreement != nil else { return line }
+    // In a conflict, it matters more which request a replica holds than that the word is whole.
+    return [scene.colouredLetter(progress, padded: false), " ", Span("pre-prep.", line[0].style)]
   }
 }

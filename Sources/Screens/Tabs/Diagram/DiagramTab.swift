@@ -44,6 +44,10 @@ struct DiagramTab: TabDefinition {
     }
   ]
 
+  static func legend(_ scene: Scene) -> [LegendSection] {
+    [DiagramDrawing(scene: scene).legendSection]
+  }
+
   static let listsMessages: Bool = true
   static let messageSelectionHint: String =
     "click an arrow, or press Tab until the messages are listed"

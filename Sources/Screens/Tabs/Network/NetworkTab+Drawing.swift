@@ -132,7 +132,7 @@ struct NetworkDrawing: Drawing {
       ? [Span("  \(picture.hiddenMessageCount) not drawn", .muted)] : []
     buffer.put(hiddenMessagesNote, endingAt: row.endX, y: row.y)
     var captionTexts: [String] =
-      picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)"] } ?? []
+      picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)", "Traffic of \($0)"] } ?? []
     var shortcuts: [(Action, String)] =
       scene.tab != .network
       ? scene.tab != .cluster

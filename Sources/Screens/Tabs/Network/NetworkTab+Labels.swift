@@ -7,7 +7,7 @@ internal import Simulation
 
 /// The text in the picture of the network, on the screen and on web pages.
 extension NetworkDrawing {
-  /// Returns a message's type, followed by its request's letter or, without details, its content.
+  /// Returns a message's type and its request's letter or, without details, what it says.
   func messageName(_ envelope: Envelope, _ style: Style) -> [Span] {
     let name: Span = Span((envelope.isHeld ? "held " : "") + envelope.message.kind.rawValue, style)
     guard scene.omitsDetails else {
@@ -17,7 +17,8 @@ extension NetworkDrawing {
         } ?? [])
     }
     return switch envelope.message {
-    case .request(let request): [name, Span(": \(request.operation.phrase)", style)]
+    case .request(let request):
+      [Span("\(request.client)", style), Span(": \(request.operation.phrase)", style)]
     case .reply(let reply) where !reply.isDigest:
       [name, Span(": \(quotedIfNeeded(reply.result))", style)]
     default: [name]
@@ -51,6 +52,6 @@ extension NetworkDrawing {
       }
       return "\(client.id) is waiting, and has "
         + (replies.isEmpty ? "no reply" : replies.joinedAsList())
-    }.map { [Span($0, Style(.client, .bold))] }
+    }.map { [Span($0, Style(.client))] }
   }
 }

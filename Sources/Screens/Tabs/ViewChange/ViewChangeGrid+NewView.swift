@@ -80,11 +80,10 @@ extension ViewChangeGrid {
 
   private var listsCopiesOfNewView: Bool { omitsRecipients && !recipientsOfNewView.isEmpty }
 
-  /// Lists the copies of the NEW-VIEW, such as `to R0 in flight`, as many around the selected one as fit.
-  private var copiesOfNewView: [TextSegment] {
+  /// Lists the copies of the NEW-VIEW, such as `R0: in flight`, as many around the selected one as fit.
+  private func copiesOfNewView(from start: Int) -> [TextSegment] {
     let recipients: [ViewChangeTable.Column] = recipientsOfNewView
-    let start: Int = columns.contentColumnsRange.lowerBound
-    let prefixWidth: Int = recipients.map { "to \($0.recipient) ".columns }.max() ?? 0
+    let prefixWidth: Int = recipients.map { "\($0.recipient): ".columns }.max() ?? 0
     let copyWidth: Int = prefixWidth + ViewChangeColumns.statusTextWidth + 2
     let moreWidth: Int = recipients.count * copyWidth > width - start ? "99 more".columns : 0
     let count: Int = min(max((width - start - moreWidth) / copyWidth, 1), recipients.count)
@@ -95,7 +94,7 @@ extension ViewChangeGrid {
     for (index, column) in recipients[first..<first + count].enumerated() {
       let x: Int = start + index * copyWidth
       segments.append(
-        TextSegment(columns: x..<x + prefixWidth, spans: [Span("to \(column.recipient)", .label)]))
+        TextSegment(columns: x..<x + prefixWidth, spans: [Span("\(column.recipient):", .muted)]))
       let span: Range<Int> = x + prefixWidth..<x + copyWidth - 2
       if let cell = deliveryCell(of: table.newViewRows[0], to: column, in: span, usesWords: true) {
         segments.append(cell)
@@ -112,13 +111,17 @@ extension ViewChangeGrid {
   /// It lists the copies of the NEW-VIEW or, if there is room, the timers of the replicas whose
   /// current view is `table.view`.
   var footer: ViewChangeLine {
+    let status: String = captions.statusLabel(for: table.newViewRows[0])
+    if listsCopiesOfNewView {
+      // The list follows on at once, so that it is not read as belonging to the columns above.
+      let label: Span = Span("\(status) to ", .muted)
+      return ViewChangeLine(
+        [TextSegment(columns: 0..<label.columns, spans: [label])]
+          + copiesOfNewView(from: label.columns))
+    }
     var segments: [TextSegment] = [
-      TextSegment(
-        columns: columns.senderColumnRange,
-        spans: [Span(captions.statusLabel(for: table.newViewRows[0]), .muted)])
+      TextSegment(columns: columns.senderColumnRange, spans: [Span(status, .muted)]), divider,
     ]
-    if listsCopiesOfNewView { return ViewChangeLine(segments + copiesOfNewView) }
-    segments.append(divider)
     var timerBars: [TextSegment] = []
     for (column, span) in columns.recipientColumns
     where scene.world.summary(of: column.recipient).view == table.view {

@@ -217,7 +217,13 @@ extension ViewChangeTab {
       case .sequence(let n): captions.details(of: n)
       case nil: captions.details(of: context.cursor.replica)
       }
-    let remainingLines: [String] = captions.lines.filter { !lines.contains($0) }
+    // The tab has room for only some of its notes.
+    let notes: [String] = captions.notes(selecting: nil).filter { $0.importance < .detail }.map {
+      $0.wordings[0]
+    }
+    let remainingLines: [String] = (notes + captions.lines.filter { !notes.contains($0) }).filter {
+      !lines.contains($0)
+    }
     let heading: [String] = lines.isEmpty ? [] : ["", "The rest of the view change:"]
     let title: String = "Details of \(selection(in: context.scene).name)"
     context.request(.open(TextWindow(title: title, lines: lines + heading + remainingLines)))

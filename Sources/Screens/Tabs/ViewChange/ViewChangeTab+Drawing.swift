@@ -141,13 +141,13 @@ struct ViewChangeDrawing: Drawing {
   ) -> NoteLayout {
     var notes: [ViewChangeNote] = captions.notes(selecting: selected)
     // A stop or an outcome is the one text, unless the user asks about a sequence number.
-    if scene.mainText == .stop || scene.mainText == .outcome {
+    if !scene.showsEvents {
       notes.removeAll { $0.importance != .selectedSequence }
     }
     var layout: NoteLayout = NoteLayout(
       notes, width: size.columns,
       hint: "\(scene.keyLabel(.actionsMenu)) and Show details list them all")
-    let eventRows: Int = scene.showsSummaryOfEvents || world.gravestViolation != nil ? 2 : 1
+    let eventRows: Int = CommentaryDrawing(scene: scene).leastRowCount(columns: size.columns)
     var rows: Int = min(size.rows, BodyLayout.maxProseRows - eventRows)
     layout.addNotes(upTo: .rejection, rows: &rows)
     layout.lengthenFates(rows: &rows)

@@ -98,7 +98,8 @@ extension ViewChangeDrawing {
           : [name(digest)]
             + (hasExecuted ? [phase(.reached(.executed), style: style, followsLetter: true)] : []))
         + [Span(text(glyphs.log.reportEnd) + (showsView ? view.map { "v" + $0.name } ?? "" : ""))]
-      return isLogged || cell?.digest == nil ? report : [" "] + logged + report
+      guard !isLogged, cell?.digest != nil else { return report }
+      return [" "] + logged + (style.usesWords ? [" "] : []) + report
     case .prePrepared(let digest)?:
       return [" "] + logged + (cell?.digest == digest ? [] : [name(digest)]) + [Span("(Q)", .muted)]
     default: return logged.isEmpty ? [] : [" "] + logged

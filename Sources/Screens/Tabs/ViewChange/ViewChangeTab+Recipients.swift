@@ -27,8 +27,9 @@ extension ViewChangeDrawing {
   }
 
   private func hasFault(in column: ViewChangeTable.Column, of table: ViewChangeTable) -> Bool {
-    table.viewChangeRows.compactMap { $0.deliveries[column] }.contains {
-      [.lost, .held, .rejected, .withheld].contains($0.record.status.category)
+    // That a crashed backup gets nothing needs no column.
+    table.viewChangeRows.compactMap { $0.deliveries[column]?.record.status }.contains {
+      $0 != .lost(.crashed) && [.lost, .held, .rejected, .withheld].contains($0.category)
     }
   }
 

@@ -33,7 +33,7 @@ import Testing
   {
     let driver = try ScreenDriver("K=1 L=2", "cut COMMIT *>R3", "cut CHECKPOINT *>R3", "run 900ms")
       .withCards
-    #expect(driver.logGrid[1] == ["░", "░", "░", "A▄"])
+    #expect(driver.logGrid[1] == ["░", "░", "░", "A◢"])
     #expect(driver.words(of: "R3").contains("1 A prepared"))
   }
 }

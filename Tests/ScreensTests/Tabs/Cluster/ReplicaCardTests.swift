@@ -15,7 +15,7 @@ import Testing
       .withCards
     for (columns, rows) in [(60, 18), (80, 24), (120, 36), (200, 60)] {
       driver.resize(columns, rows)
-      #expect(driver.logGrid[1].count { $0 == "A▂" || $0 == "A▄" } == replicaCount)
+      #expect(driver.logGrid[1].count { $0 == "A▂" || $0 == "A◢" } == replicaCount)
       // The smallest screen has room only for the logs of a large cluster.
       for id in driver.model.world.machines where rows > 18 || replicaCount < 12 {
         let paneText = driver.words(of: "\(id)")
@@ -87,7 +87,7 @@ import Testing
       driver.resize(columns, rows)
       #expect(
         driver.logGrid.heading.contains("1≠")
-          && driver.logGrid[1].dropFirst() == ["A▄", "A▄", "B▂"])
+          && driver.logGrid[1].dropFirst() == ["A◢", "A◢", "B▂"])
       guard rows >= 24 else { continue }
       #expect(driver.words(of: "number").hasPrefix("seq 1 CONFLICT"))
       #expect(
@@ -99,7 +99,7 @@ import Testing
     }
   }
 
-  @Test func `the Cluster tab adds network and diagram panes when the screen is large enough`()
+  @Test func `a large screen adds the diagram to the cards, and the network stays behind a key`()
     throws
   {
     var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9").withCards
@@ -115,13 +115,13 @@ import Testing
     driver.resize(120, 36)
     let height = driver.lines(of: "R1").count
     driver.type("/")
-    #expect(driver.words(of: "network").contains("PREPARE B"))
+    #expect(driver.words(of: "network").contains("◄p"))
     driver.type("/")
     #expect(
       driver.lines(of: "network").isEmpty && driver.words(of: "diagram").contains("pre-prepare"))
     driver.resize(200, 60)
     #expect(
-      !driver.lines(of: "network").isEmpty && !driver.lines(of: "diagram").isEmpty
+      driver.lines(of: "network").isEmpty && !driver.lines(of: "diagram").isEmpty
         && driver.lines(of: "R1").count > height)
   }
 

@@ -125,9 +125,10 @@ import Testing
   func `when a replica stops running as two copies, the second copy disappears from the tabs`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var driver = try ScreenDriver()
+    var driver = try ScreenDriver().withCards
     driver.command("twin R3 R1 alice | R0 R2 bob")
     driver.command("run 200ms")
+    driver.type("#")
     for tabLetter in ["C", "Q", "V"] {
       driver.press(.character(Character(tabLetter)))
       #expect(

@@ -9,7 +9,7 @@ import Testing
 @Suite struct `The diagram of a whole request` {
   @Test(arguments: [
     ("c", "request 1s resend 2s view-change new-view pre-prepare prepare commit reply"),
-    ("d", "request pre-prepare 0.6s prepare commit reply 0.4s"),
+    ("d", "request pre-prepare 0.6s late prepare commit reply 0.4s late"),
     (
       "e",
       "request pre-prepare prepare commit 0.7s resend 1s view-change new-view pre-prepare prepare commit reply"
@@ -89,12 +89,12 @@ import Testing
     #expect(Set(votes.map(diagram.endColumn)).count == 2)
   }
 
-  @Test func `at 80x24 its labels stand in for the cards`() throws {
+  @Test func `at 80x24 a label has a name and a phase, and a click selects it`() throws {
     var driver = try ScreenDriver("")
     driver.type("cZZZZZ")
-    #expect(driver.words(of: "R2") == "R2 backup view 1 T 2.1s A pre-prep. prepares ●○")
+    #expect(driver.words(of: "R2") == "R2 pre-prepared")
     try expectGolden(driver.render(80, 24), "rounds-crash-80x24")
-    try driver.click(on: "R3 backup")
+    try driver.click(on: "R3   pre-prepared")
     #expect(driver.model.selection == .replica(ReplicaID(3)))
     try driver.click(on: "•")
     #expect(driver.model.cursor.focus == .messages)

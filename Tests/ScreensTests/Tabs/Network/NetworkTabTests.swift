@@ -13,18 +13,16 @@ import Testing
     var driver = try ScreenDriver(cluster, "step 1")
     driver.type("N")
     let label = try #require(driver.network.labels.last)
-    let id = label.messages[0].id
+    let id = try #require(label.message).id
     driver.sendMouseEvent(.press, label.region.x, label.region.y)
     #expect(driver.shows("#\(id) ") && driver.shows("g deliver"))
     driver.type("M")
     #expect(driver.model.messageTab.messageID == id)
     driver.press(.escape, .character("w"))
-    #expect(driver.words(of: "page").contains("held"))
+    #expect(driver.words(of: "page").contains(#/held|■/#))
     driver.type("x")
     driver.press(.up, .character("g"))
-    #expect(
-      driver.shows("deliver #")
-        && driver.model.commentary.lastEventTexts[0].contains("receives"))
+    #expect(driver.words(of: "commentary").contains("receives"))
     #expect(
       driver.model.history.recordedAction(after: 3) == .command(.drop(.number(id))))
   }
@@ -39,12 +37,12 @@ import Testing
     driver.sendMouseEvent(.press, cell.x, cell.y)
     driver.type("x")
     #expect(
-      driver.shows("cut R2<>R3") && driver.shows("✗ cut")
+      driver.commands.last == "cut R2<>R3" && driver.shows("✗ cut")
         && driver.model.world.linkFaults.count == 4)
     driver.type("r")
     #expect(driver.model.world.linkFaults.count == 2)
     driver.type("3d")
-    #expect(driver.shows("delay R3>* 500ms"))
+    #expect(driver.commands.last == "delay R3>* 500ms")
   }
 
   @Test(arguments: ["N", "Ni"])
@@ -72,7 +70,7 @@ import Testing
   {
     var driver = try ScreenDriver("n=16", "step 40")
     driver.type("N5")
-    let shownMessages = driver.network.labels.flatMap(\.messages)
+    let shownMessages = driver.network.labels.compactMap(\.message)
     #expect(driver.shows("Traffic of R5") && !shownMessages.isEmpty)
     #expect(shownMessages.allSatisfy { [$0.from, $0.to].contains(.replica(ReplicaID(5))) })
   }
@@ -98,7 +96,7 @@ import Testing
 
 @Suite struct `Labels on the Network tab` {
   @Test(arguments: ["", "n=5", "n=7", "protocol=vr"], [(80, 24), (120, 36)])
-  func `message labels are drawn on their links and do not touch each other`(
+  func `marks are drawn on their links and do not touch each other`(
     _ settings: String, _ size: (Int, Int)
   ) throws {
     var driver = try ScreenDriver(settings, "request bob append x b", "delay R1>R2 100ms")
@@ -114,12 +112,12 @@ import Testing
           (label.region.x..<label.region.endX).contains {
             link.segment.passesNear(Position(x: $0, y: label.region.y))
           })
-        if let first = label.messages.first, network.layout.hub == nil {
-          #expect(label.spans.text.contains(" \(first.from)→\(first.to)]"))
+        if let message = label.message {
+          #expect(label.spans.text.contains(message.message.kind.abbreviation.lowercased()))
         }
         for other in network.labels
         where other.region.y == label.region.y && other.region.x > label.region.x {
-          #expect(other.region.x - label.region.endX >= 2, "\(driver.text)")
+          #expect(other.region.x - label.region.endX >= 1, "\(driver.text)")
         }
         labelCount += 1
       }

@@ -17,7 +17,7 @@ extension QuorumsTabTests {
     let highestSequence = driver.model.shownSequence
     #expect(highestSequence == SequenceNumber(3) && driver.shows(" seq 3 "))
     driver.press(.up)
-    #expect(driver.model.shownSequence == SequenceNumber(2) && driver.shows("append x b"))
+    #expect(driver.model.shownSequence == SequenceNumber(2) && driver.shows(#"append "b" to x"#))
     driver.press(.stepBack, times: 8)
     #expect(driver.model.shownSequence == SequenceNumber(2))
     driver.press(.end)

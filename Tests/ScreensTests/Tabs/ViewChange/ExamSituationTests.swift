@@ -15,13 +15,13 @@ import Testing
       (
         #"\ 2 g g % g down g"#,
         [
-          "R2 not in V 0 ‹A▄›", "O lacks A: R2 prepared it, but its VIEW-CHANGE is not in V.",
+          "R2 not in V ‹A prepared›", "O lacks A: R2 prepared it, but its VIEW-CHANGE is not in V.",
           "Nobody had committed it. R1 proposes it afresh, again at seq 1.",
         ]
       ),
       (
         #"\ 1 x G G G % O esc"#,
-        ["R1 ★ timed out 0 ·", "R1 learns only its digest from V, and fetches the request."]
+        ["R1 ★ timed out ·", "R1 learns only its digest from V, and fetches the request."]
       ),
       (
         #"\ 3 g g g % O esc"#,
@@ -30,7 +30,7 @@ import Testing
       (
         threeRequests + " % g g",
         [
-          "R2 timed out 0 ‹A✓› B▂ ‹C▄›", "NEW-VIEW (O) 0 A null C",
+          "R2 timed out ‹A executed› B pre-prepared ‹C prepared›", "NEW-VIEW (O) A null C",
           "C keeps seq 3: R2 reported it as prepared. Nobody had executed it. "
             + "B loses seq 2: nobody reported it as prepared. R1 proposes it again at seq 4. "
             + "A keeps seq 1:",
@@ -68,7 +68,8 @@ import Testing
     let arrows = String(repeating: "right ", count: 7)
     #expect(driver.pressKeys("O n n right right down g X \(arrows) 0 c V 2 f 3 f O esc") <= 25)
     driver.expect(
-      "R0 ✗ crashed A✓ B▂ C▂", "B loses seq 2: nobody reported it as prepared.",
+      "R0 ✗ crashed A executed B pre-prepared C pre-prepared",
+      "B loses seq 2: nobody reported it as prepared.",
       "C keeps seq 3: R1 and R2 reported it as prepared.", "A keeps seq 1:")
   }
 
@@ -77,19 +78,21 @@ import Testing
     driver.pressKeys("c V 2 f 3 f down")
     var browsing = driver
     for link in ["R3 to R1", "R2 to R1", "R3 to R2", "R2 to R3"] {
-      browsing.expect("Selected: the VIEW-CHANGE from \(link)")
+      #expect(browsing.model.selection.name == "the VIEW-CHANGE from \(link)")
       browsing.press(.down)
     }
     for next in ["VIEW-CHANGE from R2 to R1", "NEW-VIEW from R1 to R3", "NEW-VIEW from R1 to R2"] {
       driver.type("g")
-      driver.expect("Selected: the \(next)")
+      #expect(driver.model.selection.name == "the \(next)")
     }
   }
 
   @Test func `a count agrees with its column`() throws {
     var driver = try ScreenDriver("", "cut R1<>R2; cut R1<>R3; cut R2<>R3")
     driver.pressKeys("O V /")
-    driver.expect("now v2", "the sender's later VIEW-CHANGE has replaced this one")
+    driver.expect("now v2")
+    #expect(
+      driver.viewChangeDetails.contains("the sender's later VIEW-CHANGE has replaced this one"))
     let table = driver.model.tabs[ViewChangeTab.self].table(in: driver.scene)
     #expect(table.voteCounts.count == 3)
     for column in table.deliveryColumns {
@@ -107,14 +110,16 @@ import Testing
     driver.pressKeys(#"\ 1 x 2 g g % g down g C 3 g g % g down g"#)
     driver.resize(120, 36)
     driver.expect(
-      "‹A▄›v0", "‹B▄›v1", "B keeps seq 1: R3 reported it",
-      "A loses seq 1 to B: a report from view 1 overrides that of R2 from view 0.")
+      "‹A prepared›v0", "‹B prepared›v1", "B keeps seq 1: R3 reported it",
+      "A loses seq 1 to B: view 1 overrides view 0.")
+    #expect(
+      driver.viewChangeDetails.contains("a report from view 1 overrides that of R2 from view 0."))
   }
 
   @Test func `a report from an earlier view stands beside the log's entry`() throws {
     var driver = try ScreenDriver("")
     driver.pressKeys(#"\ G G % g g %"#)
-    driver.expect("R0 timed out 0 ‹A▄›v0", "R1 timed out 0 A▂‹A›v0")
+    driver.expect("R0 timed out ‹A prepared›v0", "R1 timed out A pre-prepared ‹A›v0")
   }
 
   @Test func `after an equivocation, each request has one line and its letter in the diagram`()
@@ -122,11 +127,11 @@ import Testing
   {
     var driver = try ScreenDriver("")
     driver.pressKeys("e Z Z Z Z Z Z Z")
-    #expect(driver.text.contains(#/R3 backup.*B.*T.*A.*B/#), "\(driver.text)")
+    #expect(driver.text.contains(#/R3 +pre-prepared.*B.*T.*A.*B/#), "\(driver.text)")
     driver.type("O")
-    driver.expect(
+    driver.expectWholeOutcome([
       "B loses seq 1 to A: nobody reported B as prepared. R1 proposes it again at seq 2. A keeps seq 1"
-    )
+    ])
   }
 
   @Test func `the rounds, the outcome and the web page state the tab's fates`() throws {

@@ -19,13 +19,14 @@ import Testing
     throws
   {
     try driver(atLessonStop: 4).expect(
-      "R0 ◆ (1) forged 0 A✓‹made-up› ✗ ✗ ✗", "R0 ◆ (2) not in V 0 ‹A✓› -")
+      "R0 ◆ (1) forged A executed ‹made-up› rejected rejected rejected",
+      "R0 ◆ (2) not in V ‹A executed›")
   }
 
   @Test func `a VIEW-CHANGE from which a certificate was removed is labelled "altered"`() throws {
     var driver = try driver(atLessonStop: 9)
     driver.type("0")
     driver.expect(
-      "R0 ◆ (1) forged 5", "R0 ◆ (2) altered 0", "R0 ◆ (3) not in V 0 ‹A✓›v1")
+      "R0 ◆ (1) forged 5", "R0 ◆ (2) altered 0", "R0 ◆ (3) not in V 0 ‹A executed›v1")
   }
 }

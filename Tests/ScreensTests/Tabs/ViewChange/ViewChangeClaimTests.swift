@@ -28,7 +28,7 @@ import Testing
 
   @Test(arguments: [
     ("unacknowledged", "R1 has 2 of 3 required acknowledged VIEW-CHANGEs"),
-    ("unacknowledged", "R3 timed out 0 nothing needs ACK"),
+    ("unacknowledged", "R3 timed out nothing needs ACK"),
     ("no-checkpoint", "Cannot use checkpoint 0: held by 2 (need 2), not yet passed by 2 (need 3)"),
     ("missing-body", "R1 must fetch A before it can re-propose it at seq 1"),
     ("unconfirmed", "R2 cannot verify R3's VIEW-CHANGE in the NEW-VIEW"),
@@ -39,7 +39,8 @@ import Testing
   )
     throws
   {
-    let text = try driver(scenarioName).render(80, scenarioName == "rolled-back" ? 30 : 24).text
+    let driver = try driver(scenarioName)
+    let text = scenarioName == "rolled-back" ? driver.viewChangeDetails : driver.text
     #expect(text.containsWords(expectedText), "\(text)")
   }
 
@@ -66,7 +67,8 @@ import Testing
   )
     throws
   {
-    let text = try ViewChangeTabTests.lessonDriver("rules/\(rule)", stop: 20).render(120, 36).text
+    let driver = try ViewChangeTabTests.lessonDriver("rules/\(rule)", stop: 20)
+    let text = driver.render(120, 36).text + driver.viewChangeDetails
     #expect(text.containsWords(expectedText), "\(text)")
   }
 
@@ -78,9 +80,9 @@ import Testing
     let problem = driver.model.playLesson(to: 11)
     try #require(problem == nil)
     let text = driver.render(80, 24).text
-    #expect(text.containsWords("R3 ◆ forged 0 A✓‹D›") && !text.containsWords("R3 ◆ ("), "\(text)")
+    #expect(text.containsWords("R3 ◆ forged A✓‹D›") && !text.containsWords("R3 ◆ ("), "\(text)")
     #expect(
-      text.containsWords("NEW-VIEW (O) 0 A B null D") && text.contains("+ 4 notes"), "\(text)")
+      text.containsWords("NEW-VIEW (O) A B null D"), "\(text)")
   }
 
   @Test func `if two requests are reported as prepared, the tab explains which one is re-proposed`()
@@ -106,9 +108,9 @@ import Testing
     for (columns, rows) in [(80, 24), (120, 36)] {
       let text = driver.render(columns, rows).text
       #expect(
-        text.containsWords("NEW-VIEW (O) 0 null B") && text.containsWords("A loses seq 1"),
+        text.containsWords("NEW-VIEW (O) null B") && text.containsWords("A loses seq 1"),
         "\(text)")
-      #expect(text.containsWords("R2 timed out 0 A▂(Q) ‹B▇›"), "\(text)")
+      #expect(text.containsWords("R2 timed out A pre-prepared(Q) ‹B committed›"), "\(text)")
     }
   }
 

@@ -132,10 +132,10 @@ extension ViewChangeTabTests {
 
   @Test func `the View change tab shows only what had happened by the current step`() throws {
     var driver = try Self.crashLessonDriver(stop: 9)
-    #expect(driver.shows("4 check and enter ✓"))
+    #expect(driver.shows("Complete"))
     driver.press(.home)
-    #expect(driver.shows("No view change yet"))
+    #expect(driver.shows("Next change to view 1"))
     driver.press(.end)
-    #expect(driver.shows("4 check and enter ✓"))
+    #expect(driver.shows("Complete"))
   }
 }

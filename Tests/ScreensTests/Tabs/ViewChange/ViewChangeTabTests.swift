@@ -86,14 +86,15 @@ import Testing
   {
     let driver = try Self.lessonDriver("rules/new-view-computed", stop: 4)
     let screen = driver.render(160, 45)
-    #expect(screen.text.contains("accepted a wrong NEW-VIEW unchecked"))
+    let details = driver.viewChangeDetails
+    #expect(details.contains("accepted a wrong NEW-VIEW unchecked"), "\(details)")
     // The tab lists two NEW-VIEWs from the faulty primary: the invalid one that it sent, then the
     // valid one that it withheld. The tab must not report the pair as conflicting.
     for text in [screen.text, driver.render(80, 24).text] {
       #expect(text.contains(#/NEW-VIEW 1 .*✗.*\n NEW-VIEW 2 .*withheld/#), "\(text)")
       #expect(!text.contains("different NEW-VIEWs"), "\(text)")
     }
-    #expect(screen.text.containsWords("but V requires"))
+    #expect(details.contains("but V requires"), "\(details)")
   }
 
   @Test
@@ -114,19 +115,22 @@ import Testing
       _ = ViewChangeAction.choose(item).perform(on: &driver.model)
       for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
         let text = driver.render(columns, rows).text
-        #expect(text.contains(#/\[[^\]\n]+\]/#) && text.contains("R1★"), "\(item)\n\(text)")
+        #expect(
+          text.contains(#/\[[^\]\n]+\]/#) && text.contains(#/(to R1 |R1)★/#), "\(item)\n\(text)")
       }
     }
   }
 
   @Test
-  func `for a crashed replica, the tab shows neither a timer nor the "time out now" action`()
+  func `for a crashed replica, the tab shows neither a timer nor the key that makes it time out`()
     throws
   {
     var driver = try Self.lessonDriver("2-primary-crash", stop: 4)
-    #expect(driver.text.contains(#/R0 ✗ crashed +A✓ +B✓ +C▂ +│/#) && !driver.shows("time out now"))
+    #expect(
+      driver.text.contains(#/R0 ✗ crashed +A executed +B executed +C pre-prepared +│/#)
+        && !driver.shows("f time out"))
     driver.pressKeys("2")
-    driver.expect("f time out now")
+    driver.expect("f time out")
   }
 
   @Test(arguments: [
@@ -282,8 +286,8 @@ import Testing
       #expect(
         text.contains("Next change to view 1") && text.contains(#/R1 ★ not yet .*■/#), "\(text)")
     }
-    // Every running view-change timer is shown with its expiry time.
-    let text = driver.render(160, 45).text
+    // The details list every running view-change timer with its expiry time.
+    let text = driver.viewChangeDetails
     let timers = driver.model.world.pendingTimers.filter { $0.name == .viewChange }
     #expect(!timers.isEmpty)
     for timer in timers {
@@ -306,6 +310,7 @@ import Testing
     throws
   {
     var driver = try Self.crashLessonDriver(stop: 5)
+    driver.type("#")
     var totals = (received: 0, inFlight: 0)
     for _ in 0..<12 {
       let world = driver.model.world
@@ -339,13 +344,13 @@ import Testing
     var driver = try ScreenDriver(settings)
     driver.pressKeys("V 2 f 2 f 3 f 1 f /")
     #expect(driver.shows("Change to view 1") && driver.shows("│ not sent yet"), "\(driver.text)")
-    #expect(!driver.words(of: "page").contains("✗"), "\(driver.text)")
+    #expect(!driver.shows("Given up"), "\(driver.text)")
     // Make one more replica time out and give up on view 1. If it is R1, view 1 loses its primary.
     // If it is R3, too few replicas remain for a PBFT quorum.
     for keys in ["1 f"] + (settings == "protocol=vr" ? [] : ["3 f"]) {
       var abandonedViewDriver = driver
       abandonedViewDriver.pressKeys(keys)
-      abandonedViewDriver.expect("Change to view 1", "✗")
+      abandonedViewDriver.expect("Change to view 1", "Given up")
       #expect(
         abandonedViewDriver.shows("│ not sent") && !abandonedViewDriver.shows("│ not sent yet"),
         "\(abandonedViewDriver.text)")
@@ -365,14 +370,14 @@ import Testing
   {
     var driver = try ScreenDriver("auth=macs")
     driver.pressKeys("V 2 f down g")
-    driver.expect("needs ACK", "1 of 3", "R1 holds no acknowledged VIEW-CHANGE")
+    driver.expect("needs ACK", "counted ┤ 0 of 3", "R1 holds no acknowledged VIEW-CHANGE")
   }
 
   @Test func `on the smallest screen, the View change tab says how many table columns are hidden`()
     throws
   {
     var driver = try ScreenDriver("")
-    driver.pressKeys("V 2 f 3 f down")
+    driver.pressKeys("V 2 f 3 f down #")
     let text = driver.render(44, 16).text
     #expect(
       text.contains("│ 1 more") && text.contains("not sent") && !text.contains("not sent…"),
@@ -396,6 +401,6 @@ import Testing
     #expect(text.contains("needs 2f + 1 = 3 VIEW-CHANGEs"), "\(text)")
     #expect(text.contains("R1 has 2 of 3 VIEW-CHANGEs; missing: "), "\(text)")
     #expect(text.contains("R3 (lost)") && text.contains("R0 (crashed)"), "\(text)")
-    #expect(text.contains("lost ⊘"), "\(text)")
+    #expect(text.contains(#/R3 timed out .*│ lost/#), "\(text)")
   }
 }
