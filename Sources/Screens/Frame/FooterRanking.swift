@@ -58,14 +58,15 @@ struct FooterRanking {
 
   /// Returns the bindings that may be shown, most important first.
   func sorted(_ bindings: [KeyBinding]) -> [KeyBinding] {
-    importance.uniqued().flatMap { wanted in
-      bindings.filter { kind(of: $0) == wanted }.sorted { priority(of: $0) < priority(of: $1) }
+    let bindingsByKind: [Kind: [KeyBinding]] = Dictionary(grouping: bindings, by: kind(of:))
+    return importance.uniqued().flatMap { kind in
+      (bindingsByKind[kind] ?? []).sorted { priority(of: $0) < priority(of: $1) }
     }
   }
 
   /// Returns a number that orders the hints from left to right.
   func place(of binding: KeyBinding) -> Int {
-    Self.fromLeftToRight.prefix { $0 != kind(of: binding) }.count
+    Self.fromLeftToRight.firstIndex(of: kind(of: binding)) ?? Self.fromLeftToRight.count
   }
 
   /// The place of the keys that act on an open outcome.

@@ -95,9 +95,13 @@ struct TimelineRowDrawing: ClickableDrawing {
       buffer[region.x + cell, region.y] = Cell(
         glyph, Style(cell < heavyLineEndCell ? .plain : .frame))
     }
-    let marks: [(cell: Int, mark: TimelineMark)] = (firstEventCell...lastCell).compactMap { cell in
-      stepRange(of: cell, firstEventCell, bar, steps, isBranch: forkGlyph != nil)
-        .flatMap(markSelector.mark).map { (cell, $0) }
+    var marks: [(cell: Int, mark: TimelineMark)] = []
+    for cell in firstEventCell...lastCell {
+      guard
+        let cellSteps = stepRange(of: cell, firstEventCell, bar, steps, isBranch: forkGlyph != nil),
+        let mark = markSelector.mark(in: cellSteps)
+      else { continue }
+      marks.append((cell, mark))
     }
     drawMarks(&buffer, marks, in: region, cells: firstEventCell..<lastCell)
     if let currentStep {
