@@ -49,6 +49,7 @@ extension ProgramInTerminal {
       try runningProgram.terminal.press("Enter")
       try await runningProgram.terminal.waitForText("saved: ")
       try runningProgram.dismissNotice()
+      try await runningProgram.waitUntilScreenMatches()
       try runningProgram.type("#")
       let screenBeforeKill = try await runningProgram.waitUntilScreenMatches()
       try runningProgram.type("#")

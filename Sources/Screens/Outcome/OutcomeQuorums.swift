@@ -11,6 +11,8 @@ struct OutcomeQuorums: Drawing {
   /// The logs, unless the tab keeps its own because only its diagram is replaced.
   private var logs: (rows: LogRows, region: Region)?
   private var keepsCards: Bool = false
+  /// Whether there is room for the sentence below the picture.
+  let hasConclusion: Bool
 
   /// Fails if no quorums explain the outcome, or if they do not fit into `region`.
   init?(_ scene: Scene, in region: Region) {
@@ -34,6 +36,7 @@ struct OutcomeQuorums: Drawing {
         area = rest
       }
       self.lines = lines
+      self.hasConclusion = hasConclusion
       pictureRegion = area
       return
     }

@@ -47,7 +47,8 @@ struct OutcomeWindow: ScrollingWindow {
     if shown.evidence.isEmpty || !OutcomeCaption(scene: scene, outcome: shown).fits(body.panel) {
       sections.append(shown.paragraphs.flatMap { wrapped($0) })
     }
-    if let overlap = shown.overlap, OutcomeQuorums(scene, in: body.tabContent) == nil {
+    let fitsWholeQuorums: Bool = OutcomeQuorums(scene, in: body.tabContent)?.hasConclusion ?? false
+    if let overlap = shown.overlap, !fitsWholeQuorums {
       sections.append(OverlapDrawing(scene: scene, overlap: overlap).lines(width: width))
     }
     sections.append(

@@ -66,9 +66,10 @@ import Testing
         if !ClusterDrawing(scene: driver.scene).clusterLayout(BodyLayout(driver.scene).tabContent)
           .lanesRegion.isEmpty
         {
-          // Beside the diagram, a crash, a view change or not being a member replaces the phase.
+          // Beside the diagram, the label may name a more pressing state than the phase.
           let isAbsent = world.isCrashed(id) || !world.members.contains(id)
-          if isAbsent || world.viewChangeVotes(at: id) != nil { continue }
+          let isCatchingUp = world.pbftReplica(id)?.transfer != nil
+          if isAbsent || isCatchingUp || world.viewChangeVotes(at: id) != nil { continue }
         } else if rows.count > 1 {
           let rowsFromFocusedSequence = rows.map {
             String($0.dropFirst().dropLast().trimmingPrefix("seq "))

@@ -39,7 +39,8 @@ import Testing
     ("show diagram\npoint sent REQUEST alice>*", "request ►"),
     ("show quorums 2\npoint R1 prepared 2", "1 of 2"),
     (
-      "fire R2 view-change\nshow view-change\npoint sent VIEW-CHANGE R2>*", "R2 timed out 0 ‹A✓› B▂"
+      "fire R2 view-change\nshow view-change\npoint sent VIEW-CHANGE R2>*",
+      "R2 timed out ‹A executed› B pre-prepared"
     ),
     ("fire R2 view-change\nbig on\nshow view-change\npoint R2 seq 1", "‹A✓›"),
   ])

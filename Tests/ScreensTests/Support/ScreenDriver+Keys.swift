@@ -42,12 +42,19 @@ extension ScreenDriver {
     lines(of: "outcome").flatMap { $0.dropFirst().split(separator: " ") }.joined(separator: " ")
   }
 
-  /// The screen and its window, with the rest of an outcome that is too long for its caption.
+  /// All the words of the open window, including those that need scrolling.
+  var wholeWindowText: String {
+    let lines = (model.window as? any ScrollingWindow)?.lines(for: scene.bodyRegion, scene) ?? []
+    return lines.flatMap { $0.text.split(separator: " ") }.joined(separator: " ")
+  }
+
+  /// The screen and its window, with the parts of an outcome that are behind `y`.
   var textWithWholeOutcome: String {
     var driver = self
-    if outcomeWords.hasSuffix("y more") { driver.type("y") }
-    driver.resize(size.columns, 120)
-    return draw(model, size).text + driver.outcomeWords + " " + driver.words(of: "window")
+    let quorums = OutcomeQuorums(scene, in: BodyLayout(scene).tabContent)
+    let isCut = outcomeWords.hasSuffix("y more") || !(quorums?.hasConclusion ?? true)
+    if isCut, !model.isTabCovered { driver.type("y") }
+    return draw(model, size).text + (driver.model.isTabCovered ? driver.wholeWindowText : "")
   }
 
   func expectWholeOutcome(_ phrases: [String], sourceLocation: SourceLocation = #_sourceLocation) {
@@ -60,9 +67,9 @@ extension ScreenDriver {
   /// The words of the window that "Show details" opens on the View change tab.
   var viewChangeDetails: String {
     var driver = self
+    if model.tab != .viewChange { driver.type("V") }
     _ = ViewChangeAction.showDetails.perform(on: &driver.model)
-    driver.resize(200, 200)
-    return driver.words(of: "window")
+    return driver.wholeWindowText
   }
 
   /// A copy of this test driver with the screen switched to ASCII glyphs.

@@ -184,7 +184,7 @@ extension String {
   /// Returns whether this screen text contains the words, ignoring line breaks, extra spaces and
   /// vertical borders.
   func containsWords(_ words: String) -> Bool {
-    replacing(#/[\s┃│▌]+/#, with: " ").contains(words)
+    replacing("\n▌", with: "\n").replacing(#/[\s┃│]+/#, with: " ").contains(words)
   }
 }
 

@@ -128,8 +128,8 @@ import Testing
     var driver = try ScreenDriver().withCards
     driver.command("twin R3 R1 alice | R0 R2 bob")
     driver.command("run 200ms")
-    driver.type("#")
-    for tabLetter in ["C", "Q", "V"] {
+    #expect(driver.viewChangeDetails.contains(Self.secondCopyNamePattern))
+    for tabLetter in ["C", "Q"] {
       driver.press(.character(Character(tabLetter)))
       #expect(
         driver.render(columns, rows).text.contains(Self.secondCopyNamePattern), "\(tabLetter)")

@@ -370,7 +370,8 @@ import Testing
   {
     var driver = try ScreenDriver("auth=macs")
     driver.pressKeys("V 2 f down g")
-    driver.expect("needs ACK", "counted ┤ 0 of 3", "R1 holds no acknowledged VIEW-CHANGE")
+    driver.expect("needs ACK", "counted ┤ 0 of 3")
+    #expect(driver.viewChangeDetails.contains("R1 holds no acknowledged VIEW-CHANGE"))
   }
 
   @Test func `on the smallest screen, the View change tab says how many table columns are hidden`()
