@@ -1,3 +1,5 @@
+internal import Cells
+
 /// Measures how long the running program takes to answer "what if".
 extension Bench {
   /// The keys that ask each question.
@@ -12,9 +14,12 @@ extension Bench {
     ("view-change", "c1d2d"), ("one-view", "3e1d2d"), ("left-behind", "3f1d2d"),
   ]
 
+  /// The bar at the left edge of an outcome's caption.
+  private static let captionBar: String = String(Glyphs.unicode.marginBar)
+
   /// Prints the time from the key `O` to the frame with the result or with its reason, at 80x24.
   func measureOutcomes(_ name: String) throws {
-    try measure(Self.questions, as: name, until: "Outcome")
+    try measure(Self.questions, as: name, until: Self.captionBar)
     try measure(Self.questionsWithReasons, as: name + "-reason", until: "Without")
   }
 

@@ -53,7 +53,7 @@ extension Bench {
       return reportNotMeasured(name, "no times in /proc")
     }
     Self.print(name, idleCPUSeconds * 1_000, "ms", extraFields: "\"seconds\":5")
-    terminal.type("a.")
+    terminal.type("a")
     for (key, tabSuffix) in [("", ""), ("N", "-network"), ("D", "-diagram")] {
       terminal.type(key)
       terminal.read(for: .seconds(1))
@@ -72,10 +72,10 @@ extension Bench {
     }
   }
 
-  /// The last word drawn on the screen.
+  /// A word at the end of the bottom row, at every width.
   ///
   /// Once it appears in the output, the frame is complete.
-  static let endOfFrameText = "quit"
+  static let endOfFrameText = "help"
 
   /// Waits five seconds, and returns the CPU time that the program used meanwhile, in seconds.
   private func measureCPUSeconds(of terminal: PseudoTerminal) -> Double? {

@@ -18,6 +18,11 @@ import Testing
     #expect(try benchmarkResults(result.output).map(\.figure) == ["start-up", "start-up-demos"])
   }
 
+  @Test func `the outcome benchmark recognises the first frame and the outcome`() throws {
+    let output = try Program.run("bench --only outcome-crashed-primary").output
+    #expect(try benchmarkResults(output).map(\.figure) == ["outcome-crashed-primary"], "\(output)")
+  }
+
   @Test func `each benchmark of the state-space search reports a duration greater than zero`()
     throws
   {
