@@ -69,7 +69,7 @@ import Testing
           // Beside the diagram, the label may name a more pressing state than the phase.
           let isAbsent = world.isCrashed(id) || !world.members.contains(id)
           let isCatchingUp = world.pbftReplica(id)?.transfer != nil
-          if isAbsent || isCatchingUp || world.viewChangeVotes(at: id) != nil { continue }
+          if isAbsent || isCatchingUp || !world.summary(of: id).isActive { continue }
         } else if rows.count > 1 {
           let rowsFromFocusedSequence = rows.map {
             String($0.dropFirst().dropLast().trimmingPrefix("seq "))

@@ -42,7 +42,7 @@ import Testing
       "fire R2 view-change\nshow view-change\npoint sent VIEW-CHANGE R2>*",
       "R2 timed out ‹A executed› B pre-prepared"
     ),
-    ("fire R2 view-change\nbig on\nshow view-change\npoint R2 seq 1", "‹A✓›"),
+    ("fire R2 view-change\nbig on\nshow view-change\npoint R2 seq 1", "‹A executed›"),
   ])
   func `exactly the target is highlighted, until the user steps away`(lines: String, text: String)
     throws

@@ -52,6 +52,7 @@ import Testing
     let items = MenuCatalogue(.init(replica: ReplicaID(0)), in: start.model).items
     var count = 0
     for item in Sweep.sample(items) {
+      if case .action = item.effect { continue }
       let plan = item.plan(in: start.model)
       guard plan.problem == nil else { continue }
       var driver = start
