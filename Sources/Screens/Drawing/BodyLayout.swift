@@ -66,8 +66,7 @@ extension Scene {
 
   /// The next event could give away the answer to a question.
   fileprivate var showsNextEvent: Bool {
-    let hasOpenQuestion: Bool = activeQuestion?.isRevealed == false
-    return display.showsDetails && !hasOpenQuestion && !omitsDetails && mainText != .outcome
+    display.showsDetails && !hasOpenQuestion && !omitsDetails && mainText != .outcome
   }
 
   fileprivate var commentaryRowCount: Int {

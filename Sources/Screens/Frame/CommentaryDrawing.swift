@@ -87,8 +87,7 @@ struct CommentaryDrawing: Drawing {
 
   /// The View change tab says itself what is awaited, and the line could give away an answer.
   private var allowsWaitingLine: Bool {
-    let hasOpenQuestion: Bool = scene.activeQuestion?.isRevealed == false
-    return scene.tab != .viewChange && !hasOpenQuestion && !scene.isJustBeforeQuestion
+    scene.tab != .viewChange && !scene.hasOpenQuestion && !scene.isJustBeforeQuestion
   }
 
   /// Returns the fullest wording of the last event that fits, and the number of skipped events.

@@ -20,7 +20,6 @@ extension Scene {
     }
     if narration.isTour || lesson?.assignmentProgress != nil { return .instruction }
     if isAtLatestStop || omitsDetails { return .stop }
-    let hasOpenQuestion: Bool = activeQuestion?.isRevealed == false
     return hasOpenQuestion ? .instruction : .events
   }
 
@@ -35,6 +34,9 @@ extension Scene {
 }
 
 extension SharedState {
+  /// Whether a question is asked and its answer is still hidden.
+  var hasOpenQuestion: Bool { activeQuestion.map { !$0.isRevealed } ?? false }
+
   /// Whether nothing has happened since the lesson's latest stop or, before that, since its start.
   var isAtLatestStop: Bool {
     guard let lesson else { return false }

@@ -47,16 +47,9 @@ extension Model {
       text += " (already on \(reference(toBranch: history.branch)))"
     }
     if let explanation { text += ": \(explanation)" }
-    notice = text == commandsText ? noticeOfLastCommand(commandsText) : Notice(text)
+    notice = Notice(text)
+    notice?.repeatsEvent = text == commandsText
     reportBreakpoint()
-  }
-
-  /// While the cluster runs, the event line moves on at once, so the notice keeps its sentence.
-  private func noticeOfLastCommand(_ commandsText: String) -> Notice {
-    if isRunning { return Notice(commentary.lastEventTexts[0]) }
-    var notice: Notice = Notice(commandsText)
-    notice.repeatsEvent = true
-    return notice
   }
 
   // MARK: Requests

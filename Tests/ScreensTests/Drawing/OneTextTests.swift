@@ -41,7 +41,14 @@ import Testing
     driver.expect("6/15 R1 gets both VIEW-CHANGEs")
   }
 
-  @Test func `so does an outcome`() throws {
+  @Test(arguments: ["3d", "a3d", " 3d"])
+  func `a command is described once, paused or running`(keys: String) throws {
+    var driver = try ScreenDriver("")
+    driver.type(keys)
+    #expect(driver.lines(of: "commentary").count { $0.contains("500ms") } == 1, "\(driver.text)")
+  }
+
+  @Test func `an outcome replaces the event and the waiting line`() throws {
     var driver = try ScreenDriver("")
     driver.type("cO")
     #expect(driver.lines(of: "commentary").isEmpty && boldTextCount(driver) == 1)

@@ -14,8 +14,7 @@ struct ViewChangeDrawing: Drawing {
     let symbols = ViewChangeFormatter.Symbols(
       done: text(glyphs.done), refused: text(glyphs.rejected), faulty: text(glyphs.faulty))
     // A forecast could give away the answer to a question.
-    let hidesForecast: Bool =
-      scene.activeQuestion?.isRevealed == false || scene.isJustBeforeQuestion
+    let hidesForecast: Bool = scene.hasOpenQuestion || scene.isJustBeforeQuestion
     return ViewChangeCaptions(
       table, in: world, hidesForecast ? nil : scene.overview, formatter, symbols)
   }
