@@ -44,7 +44,7 @@ class WebPageTest(BrowserTest):
 
         def step_on_screen(*options):
             screen = run(os.environ["PBFTSCOPE"], "shot", demo, *options)
-            return int(re.search(r"main step +(\d+)/", screen)[1])
+            return int(re.search(r"\bstep +(\d+)/", screen)[1])
 
         for stop in (1, 2, 3, 4):
             self.press(Keys.SPACE if stop % 2 else Keys.PAGE_DOWN)
@@ -95,8 +95,8 @@ class WebPageTest(BrowserTest):
     def test_the_logs_show_each_replicas_own_window(self):
         self.open(export("9-checkpoints", "9-checkpoints.html"), "#stop-7")
         rows = ["".join(row.split()) for row in self.find(".logs table").text.splitlines()]
-        self.assertRegex(rows[1], r"^R0★░+●\[C✓D✓○··\]h=2H=6$")
-        self.assertRegex(rows[2], r"^R1░+●\[····\]h=4H=8$")
+        self.assertRegex(rows[1], r"^R0★░+▼\[C✓D✓▽··\]h=2H=6$")
+        self.assertRegex(rows[2], r"^R1░+▼\[····\]h=4H=8$")
         self.save_picture("page-logs")
 
     def test_a_click_shows_the_fields_and_the_verdict(self):

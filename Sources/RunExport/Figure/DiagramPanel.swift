@@ -17,7 +17,7 @@ struct DiagramPanel {
   let lanes: [Principal]
   let writer: SVGWriter
   private let headings: [String]
-  static let faintAttribute: String = " opacity=\"0.35\""
+  static let faintAttribute: String = " opacity=\"0.55\""
   let layout: HorizontalLayout
 
   init(

@@ -47,6 +47,8 @@ struct ViewChangeColumns {
     let senderColumnWidth, checkpointColumnWidth: Int
     /// The width of a sequence-number column in each style.
     let entryWidth: (EntryStyle) -> Int
+    /// The styles to choose from, widest first.
+    let entryStyles: [EntryStyle]
     /// The preferred total width of the checkpoint and sequence-number columns, which leaves room
     /// for text that spans them.
     let contentColumnsWidth: Int
@@ -77,7 +79,7 @@ struct ViewChangeColumns {
     let recipientColumnWidth: Int =
       showsDeliveryStatusAsText ? Self.statusTextWidth : preferred.statusSymbolWidth
     entryStyle =
-      EntryStyle.allCases.first { columnsFit(preferred.entryWidth($0), recipientColumnWidth) }
+      preferred.entryStyles.first { columnsFit(preferred.entryWidth($0), recipientColumnWidth) }
       ?? .narrowSymbols
     let sequenceColumnWidth: Int = preferred.entryWidth(entryStyle)
     let minSequenceAreaWidth: Int = max(min(sequenceCount, 3) * (sequenceColumnWidth + 1), 8)

@@ -26,7 +26,8 @@ struct ViewChangeGrid {
 
   init(
     _ drawing: ViewChangeDrawing, _ table: ViewChangeTable, _ captions: ViewChangeCaptions,
-    selectedItem: ViewChangeItem?, recipients: [ViewChangeTable.Column], width: Int
+    selectedItem: ViewChangeItem?, recipients: [ViewChangeTable.Column], width: Int,
+    entryStyles: [EntryStyle] = EntryStyle.allCases
   ) {
     (self.drawing, self.table, self.captions, self.selectedItem, self.width) = (
       drawing, table, captions, selectedItem, width
@@ -60,7 +61,7 @@ struct ViewChangeGrid {
       senderColumnWidth: (labelWidths + senderColumnTexts.map(\.columns)).max() ?? 0,
       checkpointColumnWidth: drawing.showsCheckpoints(in: table)
         ? captions.checkpointOrViewHeading.map(\.columns).max() ?? 0 : 0,
-      entryWidth: entryWidth,
+      entryWidth: entryWidth, entryStyles: entryStyles,
       contentColumnsWidth: 26,
       statusSymbolWidth: (recipients.count > 8 || width < 56)
         && table.members.count <= 10

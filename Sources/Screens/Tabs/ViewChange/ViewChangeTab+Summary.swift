@@ -14,7 +14,8 @@ extension ViewChangeTab {
     // Of a long list of sequence numbers, show about five, as the tab does.
     let width: Int = table.sequences.count > 8 ? 56 + 10 * table.deliveryColumns.count : 400
     let grid: ViewChangeGrid = ViewChangeGrid(
-      drawing, table, captions, selectedItem: nil, recipients: table.deliveryColumns, width: width)
+      drawing, table, captions, selectedItem: nil, recipients: table.deliveryColumns, width: width,
+      entryStyles: [.symbols, .narrowSymbols])
     let columns: ViewChangeColumns = grid.columns
     let senders: [ViewChangeLine] = table.viewChangeRows.map(grid.viewChangeLine(for:))
     let newViews: [ViewChangeLine] =
