@@ -17,7 +17,9 @@ extension Model {
   mutating func beginSearch(
     _ command: SearchCommand, playsAnswer: Bool = false, ignoresLaterCommands: Bool = false
   ) {
-    if command == .outcome, hasPlainFile, lesson?.isOver == false, history.end == 0 {
+    let hasLinesToPlay: Bool = lesson.map { !$0.isOver } ?? false
+    let isAtStartOfFile: Bool = hasPlainFile && hasLinesToPlay && history.end == 0
+    if command == .outcome, isAtStartOfFile {
       lesson?.awaitsOutcome = true
       return goToNextStop()
     }

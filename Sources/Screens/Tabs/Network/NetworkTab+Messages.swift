@@ -90,8 +90,10 @@ extension NetworkDrawing {
   }
 
   private func arrowhead(along path: Segment) -> Unicode.Scalar {
-    let (width, height): (Int, Int) = (path.end.x - path.start.x, path.end.y - path.start.y)
-    if abs(width) > 2 * abs(height) { return width > 0 ? glyphs.arrowRight : glyphs.arrowLeft }
+    let width: Int = path.end.x - path.start.x
+    let height: Int = path.end.y - path.start.y
+    let isMostlyHorizontal: Bool = abs(width) > 2 * abs(height)
+    if isMostlyHorizontal { return width > 0 ? glyphs.arrowRight : glyphs.arrowLeft }
     return height > 0 ? glyphs.arrowDown : glyphs.arrowUp
   }
 
