@@ -22,7 +22,7 @@ SCRIPTS = $(shell grep -rlE '^.!/bin/sh' .ci .packaging Tests) $(wildcard .ci/*.
 BIOME = PATH=".build/tools/biome/bin:$$PATH" biome
 WEB_FILES = --config-path=.ci/biome.json $(wildcard Sources/*/Assets/*.css Sources/*/Assets/*.js)
 # page.html joins these into one script, so they are linted as one.
-PAGE_SCRIPTS = $(patsubst %,Sources/RunExport/Assets/%.js,page lesson questions panel attention controls)
+PAGE_SCRIPTS = $(patsubst %,Sources/RunExport/Assets/%.js,page lesson contents panel attention print controls)
 
 run:
 	@sh .ci/set-up swift ncurses sodium

@@ -38,7 +38,7 @@ let hot: [SwiftSetting] = common + flags("-O") + flags("-Osize", if: .when(trait
 let warm: [SwiftSetting] =
   common + flags("-Osize", "-disable-cmo") + flags("-Onone", if: .when(traits: ["FastBuild"]))
 
-/// For the screens, which take longer to optimise than their tests gain by it.
+/// For the screens and exports, which take longer to optimise than their tests gain by it.
 let coldInTests: [SwiftSetting] = warm + flags("-Onone", if: .when(traits: ["TestBuild"]))
 
 /// For sentences, parsers, subcommands and tests.
@@ -130,7 +130,7 @@ let package = Package(
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "FileFormats",
         "Cells", "Screens",
       ],
-      exclude: ["Assets"], swiftSettings: cold, plugins: ["EmbedFiles"]),
+      exclude: ["Assets"], swiftSettings: coldInTests, plugins: ["EmbedFiles"]),
     // macOS uses its own ncurses, because Homebrew's headers clash with those in the Darwin module.
     // Only macros on the command line reach the headers of a module.
     .target(

@@ -35,6 +35,7 @@ package enum ScreenCommand: Hashable, Sendable {
   case setOption(DisplayOption, isOn: Bool)
   /// `play-answer 2`: plays the answer to a question of the session, by default the current one.
   case playAnswer(Int?)
+  case parts(PartsCommand)
   case withoutArguments(SimpleCommand)
 
   package static let themes: [String] = ["dark", "light", "high-contrast", "mono"]
@@ -53,7 +54,7 @@ package enum ScreenCommand: Hashable, Sendable {
       ],
       .display: inspectionRecords + appearanceRecords,
       .teaching: [
-        record(.demos, "list the lessons"), record(.exercises, "list the exercises"),
+        partsRecord, record(.demos, "list the lessons"), record(.exercises, "list the exercises"),
         record(.tour, "start the five-step tour", needs: .capability(.generatedLessons)),
       ],
       .program: programRecords,
@@ -69,6 +70,12 @@ package enum ScreenCommand: Hashable, Sendable {
       }),
     help: "go through the answer to a question in rounds", example: "play-answer",
     as: Self.playAnswer)
+
+  private static let partsRecord: Record = Record(
+    syntax: "parts;parts play N;parts rename N \"TEXT\";parts move N N;parts delete N;parts undo",
+    help: "list, play or edit the parts of the lecture",
+    details: "They include every lesson that you open and every question that is answered."
+  ) { .parts(try PartsCommand(from: &$0)) }
 
   private static let inspectionRecords: [Record] = [
     Record(
@@ -133,6 +140,7 @@ package enum ScreenCommand: Hashable, Sendable {
     case .state(let replica): "state \(replica)"
     case .log(let replica): "log \(replica)"
     case .playAnswer(let number): "play-answer" + (number.map { " \($0)" } ?? "")
+    case .parts(let command): command.text
     case .theme(let name): "theme \(name)"
     case .setSpeed(let name): "pace \(name)"
     case .setOption(let option, let isOn): "\(option.rawValue) \(isOn ? "on" : "off")"

@@ -13,6 +13,12 @@ package struct RunExporter: Sendable {
     package let summary: String
     /// An optional warning that the export omits some branches of the run.
     package var warning: String?
+
+    package init(text: String, summary: String, warning: String? = nil) {
+      self.text = text
+      self.summary = summary
+      self.warning = warning
+    }
   }
 
   /// The maximum number of steps in one export, which bounds memory use.
@@ -23,7 +29,9 @@ package struct RunExporter: Sendable {
   var answerStops: [AnswerStopSummary] = []
   var firstAnswerStopIndex: Int = 0
   let options: ExportOptions
-  let title: String
+  /// The title of the lesson, if it has one.
+  let ownTitle: String?
+  var title: String
   /// Receives the progress at each step, and returns false to cancel the export.
   package var shouldContinue: @Sendable (ExportProgress) -> Bool = { _ in true }
 
@@ -32,7 +40,8 @@ package struct RunExporter: Sendable {
   /// The export takes the lesson's title, or `name` if there is no title.
   package init(_ history: History, lesson: Lesson?, name: String, options: ExportOptions) {
     model = Model(history: history, lesson: lesson)
-    title = lesson?.scenario.title.flatMap { $0.allSatisfy(\.isWhitespace) ? nil : $0 } ?? name
+    ownTitle = lesson?.scenario.title.flatMap { $0.allSatisfy(\.isWhitespace) ? nil : $0 }
+    title = ownTitle ?? name
     self.options = options
   }
 

@@ -43,6 +43,9 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
     self = format
   }
 
+  /// Returns whether a file's extension asks for a lecture, which is no picture of one run.
+  package static func isLecture(path: String) -> Bool { path.lowercased().hasSuffix(".pbft") }
+
   /// The advice shown when a file's extension matches no format.
   package static var unknownExtensionHelp: String {
     let usualExtensions: [String] = allCases.compactMap(\.extensions.first).map { ".\($0)" }

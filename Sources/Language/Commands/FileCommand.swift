@@ -38,20 +38,22 @@ package enum FileCommand: Hashable, Sendable {
     },
     CommandRecord(
       syntax: "open DEMO;open \"FILE\";open again", help: "open another demo, scenario or session",
-      details: "A lesson's number is enough, and `again` restarts this one.",
+      details:
+        "A lesson's number is enough, and `again` restarts this one. On the screen, `reload` "
+        + "keeps the stop.",
       example: "open 2-primary-crash;open again"
     ) { try $0.parseOpenArgument() },
     CommandRecord(
-      syntax: "save \"FILE\"", help: "save the session to a file", example: "save \"lecture.pbft\""
+      syntax: "save \"FILE\"", help: "save the session to a file", example: "save \"session.pbft\""
     ) { .save(try $0.parseQuotedPath()) },
     CommandRecord(
       syntax: "load \"FILE\" [to line NUMBER]", help: "load a session",
-      example: "load \"lecture.pbft\""
+      example: "load \"session.pbft\""
     ) { .load(try $0.parseQuotedPath(), toLine: try $0.parseLastLine()) },
     CommandRecord(
       syntax: "export \"FILE\" [--seq N] [--view V] [--from STEP] [--to STEP]",
-      help: "write the run as a figure, a web page or a recording",
-      details: "The extension selects the format.",
+      help: "write a lecture, a web page, a figure or a recording",
+      details: "The extension selects the format; a lecture ends in .pbft.",
       example: "export \"run.html\";export \"figure.svg\" --seq 1;export \"run.mmd\""
     ) { .export(try $0.parseExportPath(), try $0.exportOptions()) },
   ]
@@ -102,7 +104,7 @@ extension Parser {
     return name.text
   }
 
-  fileprivate mutating func parseQuotedPath() throws(LanguageError) -> String {
+  mutating func parseQuotedPath() throws(LanguageError) -> String {
     let expectedInput = "a file name in quotation marks"
     offer("\"", expectedInput)
     guard let token = next, token.kind == .quoted else { throw unexpectedTokenError(expectedInput) }

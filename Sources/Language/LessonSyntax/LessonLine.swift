@@ -4,7 +4,7 @@ package import Simulation
 /// A teaching instruction in a scenario file, such as one that selects a tab, asks a question or
 /// sets a task.
 ///
-/// These instructions never affect the cluster.
+/// Only `outcome` affects the cluster, by letting it run.
 package indirect enum LessonLine: Hashable, Sendable {
   /// `show view-change 1`: switches to the named tab.
   case show(TabSelection)
@@ -54,6 +54,9 @@ package indirect enum LessonLine: Hashable, Sendable {
   case hint(String)
   /// `solution crash R0`: one command of the task's shortest known solution.
   case solution(Command)
+  /// `outcome` runs to the outcome and stops there; `play-answer` also stops after each round.
+  case outcome(playsRounds: Bool)
+  case questionMarker(QuestionMarker)
 
   /// One option of a multiple-choice question.
   package struct Choice: Hashable, Sendable {
@@ -119,7 +122,7 @@ extension LessonLine {
   /// Whether the lesson waits for the learner at this line.
   package var isLessonStop: Bool {
     switch self {
-    case .ask, .reveal, .freePlay, .task: true
+    case .ask, .reveal, .freePlay, .task, .outcome: true
     default: false
     }
   }
@@ -144,7 +147,7 @@ extension LessonLine {
       .presenterNote:
       true
     case .show, .focus, .bigMode, .storedValues, .omit, .terminalText, .highlight, .ask, .reveal,
-      .freePlay, .task:
+      .freePlay, .task, .outcome, .questionMarker:
       false
     }
   }
@@ -177,6 +180,8 @@ extension LessonLine {
     case .limit(.commands(let count)): "limit \(pluralised(count, "command"))"
     case .limit(.faults(let count)): "limit \(pluralised(count, "fault"))"
     case .limit(.time(let time)): "limit \(time.text)"
+    case .outcome(let playsRounds): playsRounds ? "play-answer" : "outcome"
+    case .questionMarker(let marker): marker.text
     case .hint(let text): "hint \(quoted(text))"
     case .solution(let command): "solution \(command.text)"
     }

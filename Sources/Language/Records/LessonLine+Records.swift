@@ -9,8 +9,9 @@ extension Scenario.Statement {
     .exerciseLines: [taskRecord] + taskDetailRecords,
   ])
 
-  /// The keywords of the lines at which a lesson waits.
-  static let stopKeywords: Set<String> = Set((stopRecords + [taskRecord]).map(\.guide.name))
+  /// The keywords of the lines at which a lesson waits, up to a hyphen.
+  static let stopKeywords: Set<String> = Set(
+    (stopRecords + [taskRecord]).map(\.guide.name) + ["outcome", "play"])
   /// The keywords of the lines that belong to the previous stop.
   static let detailKeywords: Set<String> = Set(
     (detailRecords + taskDetailRecords).map(\.guide.name))
@@ -110,7 +111,7 @@ extension Scenario.Statement {
     ) { .lesson(.targetCondition($1, text: $0)) },
     Record(
       "when", .condition, Operand("say \"TEXT\"") { try $0.remark() },
-      help: "comment on something that happens during an experiment or task",
+      help: "comment on something that happens during an experiment, task or answer",
       example: "when R3 crashed say \"Three replicas are still a quorum.\""
     ) { .lesson(.conditionalText($0, $1)) },
     Record("hint", .text, help: "offer a hint", example: "hint \"Press 3, then c.\"") {

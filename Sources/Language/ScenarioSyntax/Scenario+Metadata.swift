@@ -26,7 +26,7 @@ extension Scenario {
     }
 
     /// The metadata as lines of a scenario file.
-    var textLines: [String] {
+    package var textLines: [String] {
       [
         audience.map { "audience \(quoted($0))" },
         prerequisites.isEmpty

@@ -126,6 +126,9 @@ extension Scenario.Statement {
     }
   }
 
+  /// Whether the statement is `outcome` or `play-answer`.
+  package var isAnswer: Bool { if case .lesson(.outcome) = self { true } else { false } }
+
   /// Whether the statement belongs to the preceding lesson stop (a point where the lesson waits for
   /// the user).
   ///

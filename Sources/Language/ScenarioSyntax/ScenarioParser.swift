@@ -139,6 +139,12 @@ package struct ScenarioParser: Sendable {
     if parser.consume("compare") || parser.consume("beside") {
       return .compare(try comparedProtocols(&parser, firstToken))
     }
+    if let line = try parser.whatIfLine() { return .statement(.lesson(line)) }
+    if parser.nextIs("part") {
+      throw parser.parseError(
+        "`part` belongs in a lecture, which has no cluster or commands before its first part",
+        at: firstToken)
+    }
     guard parser.consume("world") else { return .statement(try parser.statement()) }
     if hasClusterSettingsLine {
       throw parser.parseError("the scenario already has a `world` line", at: firstToken)

@@ -8,6 +8,8 @@ package struct ScenarioPreview: Sendable {
 
   /// The scenario's `lessonStopCount`; nil for a saved session.
   package private(set) var lessonStopCount: Int?
+  /// The number of `part` lines, which only a lecture has.
+  package private(set) var partCount: Int = 0
   private var proseLines: [String] = []
 
   package init(reading text: String) {
@@ -15,6 +17,7 @@ package struct ScenarioPreview: Sendable {
     for line in TextLines(text) {
       let keyword: String = TextLines.keyword(of: line)
       if keyword == "session" { return }
+      if keyword == "part" { partCount += 1 }
       if Self.proseKeywords.contains(keyword) { proseLines.append(line) }
       guard !keyword.isEmpty, !Scenario.Statement.detailKeywords.contains(keyword),
         !ScenarioHeading.keywords.contains(keyword)

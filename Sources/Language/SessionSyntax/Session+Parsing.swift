@@ -87,6 +87,8 @@ extension Parser {
       return .header(header)
     }
     if consume("asked") { return .question(try askedQuestion()) }
+    if consume("screen") { return .screen(try savedScreen()) }
+    if consume("list") { return .partList(try partListLine()) }
     if consume("reached") { return .reachedLessonStop(try stepNumber("a stop number, such as 3")) }
     if let command = try timelineCommand() { return .historyCommand(command) }
     if let next, next.kind == .word {
@@ -112,7 +114,7 @@ extension Parser {
     return ReplayChecksum(step: step, hash: hash, shortStepHashes: perStepHashes.text)
   }
 
-  private mutating func stateHash() throws(LanguageError) -> StateHash {
+  mutating func stateHash() throws(LanguageError) -> StateHash {
     try expectWord(as: "a hash", "a hash: ~ and 16 hexadecimal digits (0-9, a-f)") { StateHash($0) }
   }
 

@@ -10,7 +10,7 @@ package struct Session: Hashable, Sendable {
   /// The version of the session format that this program writes.
   ///
   /// Files in earlier versions can still be read.
-  package static let currentFormatVersion: Int = 3
+  package static let currentFormatVersion: Int = 4
 
   /// The line that starts a session and records its versions and protocol, such as `session 2 "0.1"
   /// engine 2 vr`.
@@ -54,6 +54,10 @@ package struct Session: Hashable, Sendable {
     case reachedLessonStop(Int)
     /// `asked 1 2 R0 "crash R0"`: a question on the current branch, from format 3 on.
     case question(AskedQuestion)
+    /// The tab, the selection and any answer in progress, from format 4 on.
+    case screen(SavedScreen)
+    /// A change to the list of lessons and questions, in a journal from format 4 on.
+    case partList(PartListLine)
     /// `state 57 ~a41f09c21b7733d0`: the hash of the simulation's internal state at step 57, used
     /// by version 1 of the session format.
     case stateHash(step: Int, StateHash)
@@ -119,6 +123,8 @@ extension Session.Entry {
     case .skipped(let command): "skipped \(command.text)"
     case .reachedLessonStop(let lessonStopNumber): "reached \(lessonStopNumber)"
     case .question(let question): question.text
+    case .screen(let screen): screen.text
+    case .partList(let line): "list " + line.text
     case .stateHash(let step, let hash): "state \(step) \(hash)"
     case .eventHash(let replayChecksum):
       "check \(replayChecksum.step) \(replayChecksum.hash) \(replayChecksum.shortStepHashes)"

@@ -32,6 +32,8 @@ function pointedItemsFit() {
 function bringIntoView() {
   showEverything();
   if (frames[position].stop !== null) stage.scrollTop = 0;
+  fitDiagram();
+  views.forEach(followNewestArrow);
   if (!stage.querySelector(".pointed")) return;
   for (const layout of compactLayouts) {
     if (pointedItemsFit()) break;
@@ -43,6 +45,44 @@ function bringIntoView() {
     for (const node of stage.querySelectorAll(".cluster:has(.card .pointed) .logs .pointed"))
       node.classList.remove("pointed");
   stage.scrollTop += pointedBounds().bottom + 2 - stage.getBoundingClientRect().bottom;
+}
+
+/** Keeps the whole diagram in view: it shrinks as long as it stays readable, and then moves to the top. */
+function fitDiagram() {
+  const diagram = stage.querySelector(".diagram");
+  stage.classList.remove("diagram-first");
+  diagram.style.maxHeight = "";
+  const isMainPicture = document.body.classList.contains("in-answer") || !hasPanel();
+  if (!isMainPicture || stage.querySelector(".pointed")) return;
+  const readableHeight = 0.7 * diagram.viewBox.baseVal.height;
+  const room = () =>
+    stage.getBoundingClientRect().bottom - diagram.getBoundingClientRect().top - stage.scrollTop;
+  if (room() >= diagram.clientHeight) return;
+  if (room() < readableHeight) stage.classList.add("diagram-first");
+  if (room() < diagram.clientHeight)
+    diagram.style.maxHeight = `${Math.max(room(), readableHeight)}px`;
+}
+
+/** On a phone, a wide diagram keeps a readable size and scrolls sideways under the names of its lanes. */
+function followNewestArrow(view) {
+  const drawing = view.root.querySelector(".drawing");
+  drawing.querySelector(".lane-names")?.remove();
+  if (drawing.scrollWidth <= drawing.clientWidth) return;
+  drawing.prepend(laneNames(drawing));
+  const pointed = shownArrows(view).filter((arrow) => arrow.classList.contains("pointed"));
+  const ends = (pointed.length ? pointed : shownArrows(view)).map(
+    (arrow) => arrow.getBoundingClientRect().right,
+  );
+  drawing.scrollLeft += Math.max(...ends, 0) + 24 - drawing.getBoundingClientRect().right;
+}
+
+function laneNames(drawing) {
+  const names = [...drawing.querySelectorAll('text[font-size="14"]')].map((label) => {
+    const name = element("b", "", label.textContent);
+    name.style.top = `${label.getBoundingClientRect().top - drawing.getBoundingClientRect().top}px`;
+    return name;
+  });
+  return element("div", "lane-names", ...names);
 }
 
 function stopMessages() {

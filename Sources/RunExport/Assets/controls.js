@@ -1,14 +1,16 @@
 // Moves through the run with the buttons, the keys and the address. This script starts the page.
 
-const nextStop = () => stopPositions.find((index) => index > position) ?? frames.length - 1;
-const previousStop = () => stopPositions.findLast((index) => index < position) ?? 0;
+const nextStop = () =>
+  pausePositions.find((index) => index > position || isOnTitlePage()) ?? frames.length - 1;
+const previousStop = () => pausePositions.findLast((index) => index < position) ?? 0;
 
 function show(index) {
   position = Math.min(Math.max(index, 0), frames.length - 1);
   const frame = frames[position];
   stopMessages();
+  showRun();
+  showChapter();
   showLesson();
-  showQuestion();
   showPanel();
   views.forEach(showCluster);
   showMessage();
@@ -21,7 +23,8 @@ function show(index) {
   const next = frames[position + 1];
   const isQuestionNext = next?.step === frame.step && data.stops[next.stop]?.question;
   byId("awaited").textContent = isQuestionOpen() || isQuestionNext ? "" : text(frame.awaited);
-  const branch = data.parts.some((part) => part.branch !== data.parts[0].branch)
+  const parts = data.parts.slice(frames[shownRun.first].part, frames[shownRun.last].part + 1);
+  const branch = parts.some((part) => part.branch !== parts[0].branch)
     ? ` on ${data.parts[frame.part].branch}`
     : "";
   const label = `Step ${frame.step}${branch}, ${(frame.time / 1000).toFixed(2)} s`;
@@ -62,8 +65,8 @@ function followAddress() {
   const step = Number(/^#step-(\d+)/.exec(location.hash)?.[1] ?? 0);
   const later = frames.findIndex((frame) => frame.step >= step);
   pause();
-  if (!location.hash && !lessonStopCount && questionPositions.length)
-    return show(questionPositions[0]);
+  if (!location.hash && isLecture) return showTitlePage();
+  if (!location.hash && !hasLesson && questionPositions.length) return show(questionPositions[0]);
   show(exact >= 0 ? exact : later >= 0 ? later : frames.length - 1);
 }
 
@@ -104,9 +107,10 @@ const actions = {
 const keys = {
   ArrowLeft: actions.back,
   ArrowRight: actions.forward,
-  PageUp: stopPositions.length ? actions["previous-stop"] : actions.back,
-  PageDown: stopPositions.length ? actions["next-stop"] : actions.forward,
-  " ": stopPositions.length ? actions["next-stop"] : togglePlay,
+  PageUp: pausePositions.length ? actions["previous-stop"] : actions.back,
+  PageDown: pausePositions.length ? actions["next-stop"] : actions.forward,
+  " ": pausePositions.length ? actions["next-stop"] : togglePlay,
+  Backspace: actions["previous-stop"],
   Home: () => go(0),
   End: () => go(frames.length - 1),
   p: togglePlay,
@@ -130,14 +134,13 @@ document.addEventListener("keydown", (event) => {
 });
 byId("slider").max = frames.length - 1;
 byId("slider").addEventListener("input", (event) => go(Number(event.target.value)));
-for (const index of stopPositions) {
+for (const index of isLecture ? runs.map(({ first }) => first) : stopPositions) {
   const tick = element("span", "tick");
   tick.style.left = `calc(7px + (100% - 16px) * ${index / Math.max(frames.length - 1, 1)})`;
   byId("track").append(tick);
 }
 for (const id of ["previous-stop", "next-stop", "stop-keys"])
-  byId(id).hidden = stopPositions.length === 0;
-byId("clusters").classList.toggle("compared", views.length > 1);
+  byId(id).hidden = pausePositions.length === 0;
 const darkScheme = matchMedia("(prefers-color-scheme: dark)");
 darkScheme.addEventListener("change", () => setTheme(darkScheme.matches));
 setTheme(darkScheme.matches);

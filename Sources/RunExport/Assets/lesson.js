@@ -3,8 +3,11 @@
 /** The student's choice for each question that was answered. */
 const guesses = new Map();
 
-/** The frame of the last stop at or before the present one. */
-const lastStopFrame = () => frames[stopPositions.findLast((index) => index <= position)];
+/** The frame of the run's last stop at or before the present one. */
+const lastStopFrame = () =>
+  frames[stopPositions.findLast((index) => shownRun.first <= index && index <= position)];
+
+const guessKey = (question) => `${shownRun.first} ${question.id}`;
 
 function isQuestionOpen() {
   const stop = data.stops[lastStopFrame()?.stop];
@@ -29,7 +32,7 @@ function showLesson() {
   if (box.dataset.key === key) return;
   box.dataset.key = key;
   box.scrollTop = 0;
-  const place = element("span", "quiet", placeOfStop(number));
+  const place = element("span", "quiet", placeOfStop());
   if (!stop) {
     box.replaceChildren(element("p", "", "Choose Next stop to begin, or Play to watch each step."));
   } else if (stop.revealsAnswer && stop.question.answer) {
@@ -47,11 +50,12 @@ function showLesson() {
 function choices(question) {
   const revealing = stopPositions.find((index) => {
     const other = data.stops[frames[index].stop];
-    return other.revealsAnswer && other.question.id === question.id;
+    const isInRun = shownRun.first <= index && index <= shownRun.last;
+    return isInRun && other.revealsAnswer && other.question.id === question.id;
   });
   const buttons = question.choices.map((choice, index) => {
     const node = button("", () => {
-      guesses.set(question.id, index);
+      guesses.set(guessKey(question), index);
       advance(revealing);
     });
     node.append(...prose(choice));
@@ -65,7 +69,7 @@ function choices(question) {
 /** The answer comes first, and then the text that builds on it. */
 function answer(stop, place) {
   const { text: rightAnswer, right, remarks, reasons } = stop.question.answer;
-  const guess = guesses.get(stop.question.id);
+  const guess = guesses.get(guessKey(stop.question));
   const result = element("b", "", right.includes(guess) ? "Correct. " : "Not quite. ");
   const heading = element("b", "", "Answer: ", ...prose(rightAnswer), ". ");
   const paragraphs = [

@@ -10,7 +10,8 @@
 //   state    [diagram, heading line, cards, client lines, violation text, highlighted messages, gridRows, legend line]
 //   gridRow  [gridPiece, ...]: one row of the log grid; a piece has a line for each of a few cells
 //   network  [[[is client, lines], ...], [[node, node], ...], [[from, to, line, sent, due], ...], caption lines, is alone]
-//   stop     a lesson's {text, question, revealsAnswer, task}, or an answer's {text, whatIf, index, count}
+//   stop     a lesson's {text, question, revealsAnswer, task}, or an answer's {text, isInAnswer, beginsQuestion}
+//   run      [title, first frame]; a lecture has one for each of its lessons and questions
 //   tables   {stop: [title lines, note lines, [[heading rows, rows], ...]]}; a cell is [line, columns]
 // An element of a diagram with data-steps="FIRST END" is shown from the step FIRST until before END.
 "use strict";
@@ -21,6 +22,10 @@ const frames = data.frames.map((frame) => {
   return { part, step, time, stop, event, awaited, note, states, network };
 });
 const stopPositions = frames.flatMap((frame, index) => (frame.stop === null ? [] : [index]));
+const runs = data.runs.map(([title, first], index) => {
+  const end = data.runs[index + 1]?.[1] ?? frames.length;
+  return { title, first, last: end - 1 };
+});
 const millisecondsPerFrame = 700;
 
 let position = 0;
@@ -29,6 +34,7 @@ let addressTimer = null;
 /** The message in the side panel: {part, cluster, id}. */
 let chosen = null;
 
+const currentRun = () => runs.findLast(({ first }) => first <= position);
 const byId = (id) => document.getElementById(id);
 const text = (index) => (index === null ? "" : data.texts[index]);
 const numbers = (list) => list.split(" ").map(Number);
@@ -57,10 +63,24 @@ const rows = (lines) => lines.map((line) => element("div", "", ...spans(line)));
 
 // Clusters
 
-const views = data.parts[0].clusters.map((_, index) => {
+/** One view for each cluster of the run that is shown. */
+let views = [];
+let shownRun = null;
+
+function showRun() {
+  if (shownRun === currentRun()) return;
+  shownRun = currentRun();
+  const { part } = frames[shownRun.first];
+  views = data.parts[part].clusters.map((_, index) => makeView(part, index));
+  views[0].root.querySelector(".heading").after(panel);
+  byId("clusters").replaceChildren(...views.map((view) => view.root));
+  byId("clusters").classList.toggle("compared", views.length > 1);
+}
+
+function makeView(part, index) {
   const root = byId("cluster").content.firstElementChild.cloneNode(true);
   const view = { index, root, template: null, select: root.querySelector("select") };
-  root.querySelector(".legend").append(byId(`legend-${index}`).content);
+  root.querySelector(".legend").append(byId(`legend-${part}-${index}`).content.cloneNode(true));
   view.select.addEventListener("change", () => {
     stopMessages();
     showDiagram(view, Number(view.select.value));
@@ -71,9 +91,8 @@ const views = data.parts[0].clusters.map((_, index) => {
   root.querySelector(".drawing").addEventListener("keydown", (event) => {
     if (event.key === "Enter") chooseMessage(view, event.target);
   });
-  byId("clusters").append(root);
   return view;
-});
+}
 
 function showCluster(view) {
   const [diagram, heading, cards, clients, violation, , logs, legend] =
@@ -141,6 +160,7 @@ function showDiagram(view, diagram) {
     drawing.replaceChildren(view.template.content.cloneNode(true));
     const svg = drawing.querySelector(".diagram");
     svg.classList.toggle("tall", svg.viewBox.baseVal.height > 420);
+    svg.style.setProperty("--width", `${svg.viewBox.baseVal.width}px`);
   }
   drawArrows(view, frames[position]);
 }

@@ -1,7 +1,6 @@
 // Shows the tables or the picture of the network that a lesson stop talks about.
 
 const panel = byId("panel");
-views[0].root.querySelector(".heading").after(panel);
 
 const hasPanel = () => Boolean(frames[position].network ?? data.tables[frames[position].stop]);
 

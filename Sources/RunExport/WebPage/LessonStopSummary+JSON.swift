@@ -47,8 +47,8 @@ extension LessonStopSummary {
 extension AnswerStopSummary {
   var json: JSON {
     .object([
-      ("text", .string(text)), ("whatIf", .string(question)), ("index", .number(place.index)),
-      ("count", .number(place.count)),
+      ("text", .string(text)), ("isInAnswer", .bool(true)),
+      ("beginsQuestion", place.index == 0 ? title.map(JSON.string) ?? .null : .null),
     ])
   }
 }

@@ -23,6 +23,12 @@ struct PageData {
   private var frames: [JSON] = []
   private var tablesByStop: [(String, JSON)] = []
   private var stepRanges: [JSON] = []
+  private var stops: [JSON] = []
+  private var runs: [JSON] = []
+  private var firstStopIndex: Int = 0
+  private(set) var firstStepRangeIndex: Int = 0
+  /// The diagrams and legends, as HTML `<template>` elements.
+  var templates: [String] = []
 
   /// A message with its display name.
   ///
@@ -35,12 +41,28 @@ struct PageData {
 
   var frameCount: Int { frames.count }
 
-  func json(stops: [JSON]) -> JSON {
+  /// Starts the data of another run, whose stops and ranges of steps are numbered after the earlier ones.
+  mutating func beginRun(titled title: String, stops newStops: [JSON]) {
+    firstStopIndex = stops.count
+    firstStepRangeIndex = stepRanges.count
+    stops += newStops
+    runs.append(.array([.string(title), .number(frames.count)]))
+  }
+
+  var json: JSON {
     .object([
       ("texts", texts.json), ("lines", lines.json), ("cards", replicaSummaries.json),
       ("contents", namedMessages.json), ("parts", .array(stepRanges)), ("stops", .array(stops)),
       ("styles", styles.json), ("gridRows", gridRows.json), ("gridPieces", gridPieces.json),
-      ("frames", .array(frames)), ("tables", .object(tablesByStop)),
+      ("runs", .array(runs)), ("frames", .array(frames)), ("tables", .object(tablesByStop)),
+    ])
+  }
+
+  /// Returns the whole page; `links` is the markup that links to the other pages of a course.
+  func page(titled title: String, links: String = "") -> String {
+    Template("page.html").filled(with: [
+      "signature": exportMarker, "title": title.escapedForXML, "links": links,
+      "templates": templates.joined(separator: "\n"), "data": json.textForScriptElement,
     ])
   }
 
@@ -64,7 +86,7 @@ struct PageData {
   mutating func add(_ frame: Frame, of model: Model, _ clusters: [ClusterRecording]) {
     let step: Int = frame.moment.step
     let stepSummary: StepSummary = StepSummary(
-      model, looksAhead: frame.lessonStopIndex != nil || frame.isLast)
+      model, isAtStop: frame.lessonStopIndex != nil || frame.isLast)
     let clusterStates: [JSON] = zip(stepSummary.clusters, clusters).map { summary, cluster in
       let pointed: (index: Int, messageIDs: [Int])? = cluster.pointedDiagram(
         summary.highlights, at: step)
@@ -82,9 +104,10 @@ struct PageData {
     }
     frames.append(
       .array([
-        .number(frame.stepRangeIndex), .number(step),
+        .number(firstStepRangeIndex + frame.stepRangeIndex), .number(step),
         .number(model.world.now.microseconds / 1_000),
-        frame.lessonStopIndex.map(JSON.number) ?? .null, internText(stepSummary.lastEventText),
+        frame.lessonStopIndex.map { .number(firstStopIndex + $0) } ?? .null,
+        internText(stepSummary.lastEventText),
         internText(stepSummary.waitingForText),
         internText(frame.note), .array(clusterStates),
         stepSummary.network.map { encode($0) } ?? .null,
@@ -121,7 +144,7 @@ struct PageData {
     let texts: [JSON] = [summary.titleLines, summary.notes].map { lines in
       .array(lines.map { internLine($0) })
     }
-    tablesByStop.append(("\(stopIndex)", .array(texts + [.array(grids)])))
+    tablesByStop.append(("\(firstStopIndex + stopIndex)", .array(texts + [.array(grids)])))
   }
 
   private mutating func encodeRow(_ cells: [TabSummary.TableCell]) -> JSON {

@@ -16,6 +16,13 @@ extension RunExporter {
 
   /// Builds the web page; `links` is the markup that links to the other pages of a course.
   func webPage(_ plan: ExportPlan, links: String = "") throws(ExportError) -> Output {
+    var data: PageData = PageData()
+    try add(plan, to: &data)
+    return Output(text: data.page(titled: title, links: links), summary: summary(of: plan, data))
+  }
+
+  /// Adds the run's diagrams, frames and stops to a page.
+  func add(_ plan: ExportPlan, to data: inout PageData) throws(ExportError) {
     let lessonStops: [LessonStopSummary] = lessonStopSummaries
     let hasStops: Bool = !lessonStops.isEmpty || !answerStops.isEmpty
     if plan.parts.reduce(0, { $0 + $1.steps.count }) > Self.maxWebPageFrames {
@@ -28,14 +35,20 @@ extension RunExporter {
       }
     }
     let recordingsByPart: [[ClusterRecording]] = try collectMessages(plan, keepingContext: true)
-    var data: PageData = PageData()
-    var templates: [String] = []
+    // Omit the lesson stops that fall outside the exported range of steps.
+    let exported: Set<Int> = Set(plan.parts.flatMap(\.lessonStops).map(\.index))
+    let stops: [JSON] = lessonStops.indices.map {
+      exported.contains($0) ? lessonStops[$0].json : .null
+    }
+    data.beginRun(titled: title, stops: stops + answerStops.map(\.json))
     for (partIndex, part) in plan.parts.enumerated() {
       data.addDiagramMessages(
         branch: model.history.branches[part.branch].name, recordingsByPart[partIndex])
     }
     for index in recordingsByPart[0].indices {
-      templates += Self.diagramTemplates(ofCluster: index, recordingsByPart.map { $0[index] })
+      data.templates += Self.diagramTemplates(
+        ofCluster: index, recordingsByPart.map { $0[index] }, numberedFrom: data.firstStepRangeIndex
+      )
     }
     var tabModel: Model = model
     try visitFrames(
@@ -50,32 +63,30 @@ extension RunExporter {
         data.add(summary, atStop: lessonStopIndex)
       }
     }
-    // Omit the lesson stops that fall outside the exported range of steps.
-    let exportedLessonStopIndices: Set<Int> = Set(plan.parts.flatMap(\.lessonStops).map(\.index))
-    let json: JSON = data.json(
-      stops: lessonStops.indices.map {
-        exportedLessonStopIndices.contains($0) ? lessonStops[$0].json : .null
-      } + answerStops.map(\.json))
-    let text: String = Template("page.html").filled(with: [
-      "signature": exportMarker, "title": title.escapedForXML, "links": links,
-      "templates": templates.joined(separator: "\n"), "data": json.textForScriptElement,
-    ])
-    let lessonStopCount: Int = model.lesson?.stopCount ?? 0
-    return Output(
-      text: text,
-      summary: pluralised(data.frameCount, "step")
-        + (lessonStops.isEmpty
-          ? ""
-          : ", \(exportedLessonStopIndices.count - answerStops.count) of \(pluralised(lessonStopCount, "stop"))")
-        + (answerStops.isEmpty
-          ? "" : ", " + pluralised(answerStops.count { $0.place.index == 0 }, "question")))
+  }
+
+  private func summary(of plan: ExportPlan, _ data: PageData) -> String {
+    var counts: [String] = [pluralised(data.frameCount, "step")]
+    let answers: [AnswerStopSummary] = answerStops.filter { $0.place.index == 0 }
+    let questionCount: Int = answers.count { $0.lessonStop == nil }
+    if let lesson = model.lesson, !lessonStopSummaries.isEmpty {
+      let ordinaryCount: Int =
+        plan.parts.flatMap(\.lessonStops).map(\.index).uniqued().count - answerStops.count
+      counts.append(
+        "\(ordinaryCount + answers.count - questionCount) of \(pluralised(lesson.stopCount, "stop"))"
+      )
+    }
+    if questionCount > 0 { counts.append(pluralised(questionCount, "question")) }
+    return counts.joined(separator: ", ")
   }
 
   /// Returns a cluster's legend and space-time diagrams as HTML `<template>` elements.
   ///
   /// A diagram can hold several arrows for one message: for example, one to show while the message
   /// is in flight and one to show after its delivery.
-  private static func diagramTemplates(ofCluster index: Int, _ parts: [ClusterRecording])
+  private static func diagramTemplates(
+    ofCluster index: Int, _ parts: [ClusterRecording], numberedFrom first: Int
+  )
     -> [String]
   {
     let writer: SVGWriter = SVGWriter(isForWebPage: true)
@@ -90,9 +101,9 @@ extension RunExporter {
     let legend: [String] = FigureLegend(of: panels.flatMap { $0 }, writer: writer).entries.map {
       "<li><svg viewBox=\"0 0 \(FigureLegend.sampleWidth.svgText) 16\">\($0.sampleSVG)</svg>\($0.caption)</li>"
     }
-    return ["<template id=\"legend-\(index)\">\(legend.joined())</template>"]
+    return ["<template id=\"legend-\(first)-\(index)\">\(legend.joined())</template>"]
       + panels.enumerated().flatMap { part, panels in
-        panels.enumerated().map { template(for: $1, id: "diagram-\(part)-\(index)-\($0)") }
+        panels.enumerated().map { template(for: $1, id: "diagram-\(first + part)-\(index)-\($0)") }
       }
   }
 

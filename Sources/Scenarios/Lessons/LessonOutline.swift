@@ -20,6 +20,8 @@ package struct LessonOutline: Sendable {
     package let solution: Solution?
     /// The hands-on activity, graded or not, that the student starts here, if any.
     package let assignment: Assignment?
+    /// The remarks and the outcome, if the lesson plays an answer here.
+    package var answerTexts: [String] = []
   }
 
   /// Creates the outline, running the lesson to compute the answers to its questions.
@@ -35,12 +37,15 @@ package struct LessonOutline: Sendable {
     for (index, line) in scenario.lines.enumerated() {
       if case .lesson(.presenterNote(let text)) = line.statement { notes.append(text) }
       guard line.statement.isLessonStop else { continue }
+      let answerTexts: [String]? = player.reachedOutcomes[index].map {
+        scenario.remarks(onAnswerAt: index).map(\.text) + ["Outcome: " + $0.caption()]
+      }
       let questionBlock = scenario.question(askedAt: index) ?? scenario.question(revealedAt: index)
       lessonStops.append(
         LessonStop(
           text: narrations[lessonStops.count], notes: notes,
           question: questionBlock?.question, solution: player.questionSolutions[index],
-          assignment: scenario.assignment(at: index)))
+          assignment: scenario.assignment(at: index), answerTexts: answerTexts ?? []))
       notes = []
     }
     if !narrations[lessonStops.count].isEmpty || !notes.isEmpty {

@@ -42,6 +42,9 @@ extension Scenario {
           if assignment(at: index)?.goals.isEmpty == true {
             addError(index, "this task has no goal", "a `goal` line after it")
           }
+        case .conditionalText where isDetailOfAnswer(at: index): break
+        case .questionMarker where !lines[index...].contains(where: \.statement.isAnswer):
+          addError(index, "this question is never answered", "`outcome` or `play-answer` after it")
         case .conditionalText, .targetCondition, .goal, .allowedCommands, .limit, .hint, .solution:
           if assignmentLineIndex == nil {
             addError(
@@ -49,7 +52,7 @@ extension Scenario {
               "a `free` or `task` line before it")
           }
         case .show, .focus, .bigMode, .storedValues, .omit, .terminalText, .highlight,
-          .presenterNote:
+          .presenterNote, .outcome, .questionMarker:
           break
         }
       }
@@ -107,5 +110,9 @@ extension Scenario {
         false
       }
     }
+  }
+
+  private func isDetailOfAnswer(at index: Int) -> Bool {
+    lines[..<index].last { !$0.statement.belongsToPreviousLessonStop }?.statement.isAnswer ?? false
   }
 }

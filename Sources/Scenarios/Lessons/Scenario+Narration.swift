@@ -1,4 +1,5 @@
 package import Language
+package import Simulation
 
 extension Scenario {
   /// The texts that teach something, without hints, solutions or wrong choices.
@@ -10,6 +11,16 @@ extension Scenario {
       case .lesson(let line): line.caption
       default: nil
       }
+    }
+  }
+
+  /// Returns the `when` lines below the `outcome` or `play-answer` at this index.
+  package func remarks(onAnswerAt index: Int) -> [(condition: Condition, text: String)] {
+    lines[(index + 1)...].prefix(while: \.statement.belongsToPreviousLessonStop).compactMap {
+      guard case .lesson(.conditionalText(let condition, let text)) = $0.statement else {
+        return nil
+      }
+      return (condition, text)
     }
   }
 

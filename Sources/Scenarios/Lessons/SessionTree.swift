@@ -37,7 +37,7 @@ struct SessionTree {
     case .skipped(let command): append(.skipped(command), line: line)
     case .reachedLessonStop(0): lessonStopPositions = [:]
     case .reachedLessonStop(let stopNumber): lessonStopPositions[stopNumber] = position
-    case .stateHash, .eventHash, .checksum, .header, .question: break
+    case .stateHash, .eventHash, .checksum, .header, .question, .screen, .partList: break
     case .historyCommand(let command):
       guard apply(command, line: line) else {
         throw LanguageError(

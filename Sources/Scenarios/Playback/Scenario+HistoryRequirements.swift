@@ -13,7 +13,7 @@ extension Scenario {
       || statements.contains { statement in
         switch statement {
         case .historyCommand(let command): command.needsPast
-        case .lesson(.freePlay), .lesson(.task): true
+        case .lesson(.freePlay), .lesson(.task), .lesson(.outcome): true
         default: false
         }
       }
@@ -45,10 +45,10 @@ extension LessonLine {
   fileprivate var needsPastMessagesAndResults: Bool {
     switch self {
     case .answer, .choice, .answerExplanation, .highlight, .conditionalText, .targetCondition,
-      .goal, .solution, .freePlay, .task:
+      .goal, .solution, .freePlay, .task, .outcome:
       true
     case .show, .focus, .bigMode, .storedValues, .omit, .terminalText, .presenterNote, .ask,
-      .reveal, .allowedCommands, .limit, .hint:
+      .reveal, .allowedCommands, .limit, .hint, .questionMarker:
       false
     }
   }

@@ -1,3 +1,4 @@
+internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
@@ -26,6 +27,21 @@ extension ScenarioPlayer {
     case .freePlay, .task: checkSolution(index)
     default: break
     }
+  }
+
+  /// Runs to the outcome that the line at `index` asks for.
+  mutating func playAnswer(at index: Int, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void)
+    throws(LanguageError)
+  {
+    let line: Scenario.Line = scenario.lines[index]
+    let previousStepCount: Int = history.stepCount
+    let question: AskedQuestion = questionTracker.question(in: history.world)
+    do throws(CommandError) {
+      let outcome: Evidence.Outcome = try history.runToOutcome(of: question)
+      reachedOutcomes[index] = ReachedOutcome(outcome: outcome, history: history)
+    } catch { try handleRejection(error, line) }
+    questionTracker = QuestionTracker(after: history.step)
+    history.visitSteps(addedSince: previousStepCount) { onEvents(line, $0) }
   }
 
   /// Checks that the newly highlighted items exist; called when the lesson waits for the user.

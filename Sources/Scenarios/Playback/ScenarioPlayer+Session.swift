@@ -54,7 +54,7 @@ extension ScenarioPlayer {
           text: savedLine.entry.text.split(separator: " ").prefix(3).joined(separator: " "),
           failure: replay.verifier.lastMatchingLine == savedLine ? nil : problem))
       return
-    case .question, .reachedLessonStop, .checksum, .header: return
+    case .question, .reachedLessonStop, .checksum, .header, .screen, .partList: return
     }
     onEvents(line, [])
     replay.history.visitSteps(addedSince: previousStepCount) { onEvents(line, $0) }
@@ -118,7 +118,7 @@ extension History {
   /// Calls `body` with the events of each step that was added since the history had `count` steps.
   ///
   /// The added steps must be at the end of the current branch.
-  fileprivate func visitSteps(addedSince count: Int, _ body: ([TraceEvent]) -> Void) {
+  func visitSteps(addedSince count: Int, _ body: ([TraceEvent]) -> Void) {
     let addedStepCount: Int = stepCount - count
     if addedStepCount > 0 { visit((end - addedStepCount + 1)...end, body) }
   }

@@ -19,6 +19,9 @@ package struct ScenarioPlayer: Sendable {
   /// The dictionary is keyed by the index of each question's `reveal` statement in
   /// `scenario.lines`.
   package internal(set) var questionSolutions: [Int: Solution] = [:]
+  /// The outcomes so far, keyed by the index of their `outcome` or `play-answer` line.
+  package internal(set) var reachedOutcomes: [Int: ReachedOutcome] = [:]
+  var questionTracker: QuestionTracker = QuestionTracker(after: 0)
   /// The indices of the scenario's `highlight` and `show message` statements that still need
   /// checking.
   ///
@@ -117,8 +120,10 @@ package struct ScenarioPlayer: Sendable {
         warnings.append(LineWarning(line: line.number, text: text))
       }
       if line.statement.isLessonStop, !keepsRulesEnabled { checkHighlights() }
+      questionTracker.note(line.statement, at: history.step)
       switch line.statement {
       case .say, .lessonStop: onEvents(line, [])
+      case .lesson(.outcome): try playAnswer(at: index, onEvents)
       case .lesson:
         if !keepsRulesEnabled { checkLessonLine(index) }
         onEvents(line, [])

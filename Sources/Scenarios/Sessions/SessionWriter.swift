@@ -53,6 +53,8 @@ package struct SessionWriter: Sendable {
   var breakpoints: [Condition] = []
   var watchExpressions: [WatchExpression] = []
   var writtenLessonStops: [LessonStop] = []
+  /// The context that a reader of the file so far would have.
+  package var writtenContext: SessionContext = SessionContext()
   /// The lines produced by the current call of `lines(_:reached:)`.
   var lines: [String] = []
   private var checksum: TextChecksum = TextChecksum()
@@ -89,7 +91,9 @@ package struct SessionWriter: Sendable {
   }
 
   /// Returns the lines that record all changes to the history since the previous call.
-  package mutating func lines(_ history: History, reached: [ReachedLessonStop] = []) -> [String] {
+  package mutating func lines(
+    _ history: History, reached: [ReachedLessonStop] = []
+  ) -> [String] {
     lines = []
     writeDeletedBranches(history)
     writeBranchNames(history)
@@ -104,10 +108,19 @@ package struct SessionWriter: Sendable {
     writeListChanges(
       \.watchExpressions, now: history.watchExpressions, TimeCommand.watch, TimeCommand.watchOff)
     moveCursor(to: Self.currentCursor(history))
-    if lines.isEmpty { return [] }
-    if let pendingHeader { lines.insert(pendingHeader.text, at: 0) }
-    pendingHeader = nil
-    return withChecksum(lines)
+    return finishedBlock(lines)
+  }
+
+  /// Returns the lines that record the changes to the screen and to the list of parts.
+  package mutating func lines(_ context: SessionContext) -> [String] {
+    defer { writtenContext = context }
+    return finishedBlock(context.entries(since: writtenContext).map(\.text))
+  }
+
+  private mutating func finishedBlock(_ lines: [String]) -> [String] {
+    guard !lines.isEmpty else { return [] }
+    let header: [String] = pendingHeader.take().map { [$0.text] } ?? []
+    return withChecksum(header + lines)
   }
 
   private mutating func withChecksum(_ lines: [String]) -> [String] {
@@ -117,11 +130,15 @@ package struct SessionWriter: Sendable {
 
   /// Returns the text of a complete session file: the scenario, followed by the recorded history.
   package static func fileContents(
-    _ scenario: Scenario, _ history: History, reached: [ReachedLessonStop] = [], program: String
+    _ scenario: Scenario, _ history: History, reached: [ReachedLessonStop] = [],
+    screen: SavedScreen? = nil, program: String
   ) -> String {
     var writer = SessionWriter()
     let header: String = writer.fileHeader(scenario, program: program)
-    return header + writer.lines(history, reached: reached).map { $0 + "\n" }.joined()
+    let lines: [String] =
+      writer.lines(
+        history, reached: reached) + writer.lines(SessionContext(screen: screen))
+    return header + lines.map { $0 + "\n" }.joined()
   }
 
   /// Returns the start of a new session file: the scenario, a header line with the program version,

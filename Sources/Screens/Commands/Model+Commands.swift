@@ -9,6 +9,8 @@ internal import Simulation
 extension Model {
   mutating func execute(line: String) -> UpdateEffect {
     if reversesUndo(line) { return redo() }
+    // In plain mode, scripts rely on `reload` to start again.
+    if !display.isPlainMode, line.trimmed.lowercased() == "reload", canReload { return .reload }
     do throws(LanguageError) {
       return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
@@ -21,6 +23,8 @@ extension Model {
       return executeWithLenientParsing(line, rejectedWith: error)
     }
   }
+
+  private var canReload: Bool { openFilePath != nil && lesson != nil }
 
   /// Performs the action of a key binding whose name the user typed.
   ///
@@ -218,6 +222,9 @@ extension Model {
     case .playAnswer(let number):
       playAnswer(toQuestion: number)
       return .none
+    case .parts(let command):
+      overlay = nil
+      return execute(command)
     case .state(let replica):
       select(replica)
       return perform(.showReplicaState)
@@ -267,7 +274,7 @@ extension Model {
     case .invariants: return closePromptAndPerform(.invariants)
     case .legend: return closePromptAndPerform(.legend)
     case .tour: return closePromptAndPerform(.tour)
-    case .questions: return closePromptAndPerform(.listQuestions)
+    case .questions: return closePromptAndPerform(.listParts)
     case .demos: return closePromptAndPerform(.showTab(.start))
     case .exercises: return closePromptAndPerform(.exercises)
     }

@@ -1,4 +1,5 @@
 package import Language
+package import Scenarios
 package import Simulation
 
 /// An action that a key or a click can trigger.
@@ -44,7 +45,7 @@ package enum Action: Hashable, Sendable {
   /// Swaps the open outcome's two quorums with the picture whose place they take.
   case swapQuorums
   /// Opens the list of the session's questions.
-  case listQuestions
+  case listParts
   /// Searches for faults that would make correct replicas disagree.
   case searchForAttack
   /// Opens a list of the selected replica's variables, from which the user can choose one to watch.
@@ -163,6 +164,10 @@ package enum UpdateEffect: Hashable, Sendable {
   case setMouseCapture(Bool)
   /// Replace the current session with the scenario of this name or path.
   case open(String)
+  /// Replace the current session with a part of the list.
+  case openPart(PartList.Place)
+  /// Read the open lecture or lesson again, and return to the current part and stop.
+  case reload
   /// Replace the current session with a new cluster of this configuration.
   case startCluster(Configuration)
   /// Answer a question in a new session, and keep the current one to return to.

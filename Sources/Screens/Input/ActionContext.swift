@@ -64,6 +64,7 @@ indirect enum DeferredAction {
   case search(SearchCommand), recordNearestMiss(Attack)
   case goToBranch(Int), goToLessonStop(Int), goToPreviousLessonStop
   case playAnswer(question: Int?)
+  case parts(PartsCommand)
   case playChoice(ChoicePlan, words: String)
   case suspendRun, setSpeed(Speed)
   case open(any Window), closeWindow
@@ -119,6 +120,7 @@ extension Model {
     case .goToLessonStop(let stopIndex): goTo(stop: stopIndex)
     case .goToPreviousLessonStop: goToPreviousStop()
     case .playAnswer(let number): playAnswer(toQuestion: number)
+    case .parts(let command): return execute(command)
     case .playChoice(let plan, let words): play(plan, asking: words)
     case .suspendRun: suspendRun()
     case .setSpeed(let speed): preferences.speed = speed

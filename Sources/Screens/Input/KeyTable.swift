@@ -255,8 +255,8 @@ extension KeyTable {
       "go back to the previous round", in: .playback, command: "back round"
     ).allowedToBeUnbound,
     KeyBinding(
-      "J", .listQuestions, "questions", "list this session's questions, to play their answers",
-      in: .playback, command: "questions"
+      "J", .listParts, "questions", "list the lessons and questions, to play or edit them",
+      in: .playback, command: "parts"
     ).allowedToBeUnbound,
     KeyBinding(
       "O", .outcome, "outcome", "run until the result is known, and state it", in: .playback,

@@ -76,6 +76,7 @@ extension Model {
     refreshLesson()
     refreshOutcome()
     refreshRounds()
+    refreshBookmark()
     refreshHeadline()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
     refreshDiagnoses()
@@ -114,7 +115,10 @@ extension Model {
       overlay = nil
       return .none
     }
-    if window?.staysOpen(for: action) == false { overlay = nil }
+    if let window, !window.staysOpen(for: action) {
+      overlay = nil
+      if action != .openCommandPrompt { shownOutcome?.isDismissed = true }
+    }
     return perform(action)
   }
 
@@ -149,21 +153,21 @@ extension Model {
     case .back: performHistoryCommand(.back(1))
     case .stepToSignificantEvent(let direction):
       if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
-    case .pageUpOrDown(let direction): moveToStopOrStep(direction)
+    case .pageUpOrDown(let direction): return moveToStopOrStep(direction)
     case .next(let target): begin(PendingWork(.next(target), in: history))
     case .previous(let target): performHistoryCommand(.previous(target))
     case .moveOnTimeline(let distance): moveOnTimelineBar(by: distance)
     case .goToStart: goToInitialPosition()
     case .goToEnd: goToEnd()
     case .continueOrPause: return performSpaceJob()
-    case .goBackInLesson: goToPreviousStopOrListFaults()
+    case .goBackInLesson: return goToPreviousStopOrListFaults()
     case .compareBranches: toggleBranchComparison()
     case .toggleJumpMenu: toggle(JumpWindow())
     case .invariants: window = InvariantsWindow()
     case .outcome: beginOutcome()
     case .listTurningPoints: listTurningPoints()
     case .swapQuorums: swapQuorums()
-    case .listQuestions: listQuestions()
+    case .listParts: openPartsWindow()
     case .searchForAttack: beginSearch(.search(SearchCommand.defaultGoal, [:]))
     case .chooseVariableToWatch: openValuesWindow()
     case .toggleStatusCollapsing:
@@ -247,7 +251,14 @@ extension Model {
   }
 
   /// A presentation remote sends only Page Up and Page Down, so these keys move between stops.
-  private mutating func moveToStopOrStep(_ direction: Int) {
+  private mutating func moveToStopOrStep(_ direction: Int) -> UpdateEffect {
+    if let place = placeInOtherPart(direction) { return .openPart(place) }
+    moveWithinSession(direction)
+    return .none
+  }
+
+  private mutating func moveWithinSession(_ direction: Int) {
+    if narrationOfAnswer != nil, turnPageOfStop(direction) { return }
     if movesThroughAnswer(direction), !isRunning { return moveThroughAnswer(direction) }
     leaveAnswer()
     if turnPageOfStop(direction) { return }
@@ -258,9 +269,15 @@ extension Model {
     }
   }
 
-  private mutating func goToPreviousStopOrListFaults() {
-    let hasStops: Bool = teachingAids.answer != nil || lesson?.isTaught == true
+  private mutating func goToPreviousStopOrListFaults() -> UpdateEffect {
+    let hasStops: Bool =
+      teachingAids.answer != nil || playingPartID != nil || lesson?.isTaught ?? false
     if hasStops, window?.search == nil { return moveToStopOrStep(-1) }
+    goBackWithoutStops()
+    return .none
+  }
+
+  private mutating func goBackWithoutStops() {
     if display.isPlainMode { return goToPreviousStop() }
     if activeFilter?.isEmpty == true { return showError("the search is empty") }
     guard case .nextCommand? = undoTarget else { return listFaults() }
@@ -273,7 +290,10 @@ extension Model {
   /// tour, a search or a selection. If none is active, it returns to the Cluster tab.
   private mutating func handleEscape() -> Bool {
     if overlay != nil {
-      if window is OutcomeWindow { teachingAids.answer = nil }
+      if window is OutcomeWindow {
+        teachingAids.answer = nil
+        shownOutcome?.isDismissed = true
+      }
       overlay = nil
     } else if teachingAids.answer.take() != nil {
       notice = Notice("you left the answer")

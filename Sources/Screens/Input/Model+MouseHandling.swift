@@ -49,7 +49,8 @@ extension Model {
   }
 
   private func target(at position: Position) -> ClickTarget? {
-    parts(of: self, display.size).last { $0.region.contains(position) }?.target(at: position)
+    Screens.parts(of: self, display.size).last { $0.region.contains(position) }?.target(
+      at: position)
   }
 
   /// Selects the item under the pointer, and opens its actions menu.

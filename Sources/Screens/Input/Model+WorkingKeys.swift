@@ -21,7 +21,9 @@ extension Model {
 
   /// Whether the open scenario has no stop left to go to.
   var isPastLastStop: Bool {
-    guard let lesson, lesson.isOver, !hasSolvedTask, !isSolvingExercise else { return false }
+    guard let lesson, lesson.isOver, !hasSolvedTask, !isSolvingExercise,
+      !lesson.hasRoundsLeft(in: history)
+    else { return false }
     return lesson.latestStopIndex(in: history) == lesson.reachedStops.count - 1
   }
 

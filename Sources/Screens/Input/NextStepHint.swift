@@ -5,7 +5,7 @@
 package enum NextStepHint {
   case request, requestAndRun, requestOrCommand, continueStepping, begin, outcome, question,
     earlierSession
-  case takeBack, redo, listQuestions, playFile
+  case takeBack, redo, listParts, playFile
   case nextLessonStop, continueToStop, retry, afterLesson
   case openDemo, otherBranches, restartLesson
   case conditionHolds, conditionFails
@@ -22,7 +22,7 @@ package enum NextStepHint {
     case .takeBack: "press U to undo the question"
     case .redo: "type :redo to bring it back"
     case .playFile: "press space to play the file's commands"
-    case .listQuestions: "press J"
+    case .listParts: "press J"
     case .earlierSession: "press U to return"
     case .continueStepping: "press → to continue"
     case .begin: "press → to step, n to send a new request"
@@ -52,7 +52,7 @@ package enum NextStepHint {
     case .takeBack: "type `take-back` to take the question back"
     case .redo: "type `redo` to bring it back"
     case .playFile: "press Enter to play the file's commands"
-    case .listQuestions: "type `questions`"
+    case .listParts: "type `parts`"
     case .earlierSession: "type `take-back` to return"
     case .continueStepping: "type `step` to continue"
     case .begin: "press Enter to step, or type `request alice append x b` to send a request"
@@ -81,10 +81,10 @@ extension SharedState {
     if hint == .outcome, !display.isPlainMode, keys.binding(.outcome)?.keys.isEmpty == true {
       return "type :outcome for the result"
     }
-    if hint == .listQuestions, !display.isPlainMode,
-      keys.binding(.listQuestions)?.keys.isEmpty == true
+    if hint == .listParts, !display.isPlainMode,
+      keys.binding(.listParts)?.keys.isEmpty == true
     {
-      return "type :questions"
+      return "type :parts"
     }
     if hint == .nextLessonStop, hasPlainFile { return self.hint(.playFile) }
     return display.isPlainMode ? hint.plainModeText : hint.fullScreenText

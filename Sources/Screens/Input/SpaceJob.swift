@@ -18,6 +18,8 @@ enum SpaceJob: Sendable {
   case playAnswer
   case nextStopOfAnswer
   case nextExercise
+  /// Goes on to the next part of the list, or back to the lecture after a digression.
+  case otherPart
 
   var footerLabel: String {
     switch self {
@@ -26,7 +28,7 @@ enum SpaceJob: Sendable {
     case .requestAndRun: "send"
     case .playFile, .playAnswer: "play"
     case .nextPageOfStop: "more"
-    case .nextStopOfLesson, .nextStopOfAnswer, .nextExercise: "next"
+    case .nextStopOfLesson, .nextStopOfAnswer, .nextExercise, .otherPart: "next"
     }
   }
 }
@@ -34,11 +36,13 @@ enum SpaceJob: Sendable {
 extension Model {
   /// Nil if nothing is left to run in a task, which gets no request that the user has not sent.
   var spaceJob: SpaceJob? {
+    if narrationOfAnswer != nil, neighbouringPageOfStop(1) != nil { return .nextPageOfStop }
     if !isRunning, offersAnswer { return .playAnswer }
     if !isRunning, teachingAids.answer?.neighbour(1, of: history.step) != nil {
       return .nextStopOfAnswer
     }
     if neighbouringPageOfStop(1) != nil { return .nextPageOfStop }
+    if !isRunning, !isAttemptingExercise, placeInOtherPart(1) != nil { return .otherPart }
     if hasSolvedTask { return .nextExercise }
     if let lesson, lessonKeepsSpace { return lesson.isTaught ? .nextStopOfLesson : .playFile }
     if isRunning { return .pause }
@@ -63,7 +67,9 @@ extension Model {
       showError("nothing more will happen until you act")
       return .none
     }
-    if job != .playAnswer, job != .nextStopOfAnswer { leaveAnswer() }
+    if ![.playAnswer, .nextStopOfAnswer, .nextPageOfStop, .otherPart].contains(job) {
+      leaveAnswer()
+    }
     switch job {
     case .run: isRunning = true
     case .pause: isRunning = false
@@ -75,6 +81,7 @@ extension Model {
     case .nextPageOfStop: turnPageOfStop(1)
     case .playFile, .nextStopOfLesson: goToNextStop()
     case .playAnswer, .nextStopOfAnswer: moveThroughAnswer(1)
+    case .otherPart: return placeInOtherPart(1).map(UpdateEffect.openPart) ?? .none
     case .nextExercise:
       if let exercise = nextExercise { return .open(exercise.path) }
       showExercises()

@@ -17,7 +17,7 @@ struct Narration {
 struct LessonDrawing: Drawing {
   let scene: Scene
 
-  var narration: Narration? { quizNarration ?? lessonNarration ?? tourNarration }
+  var narration: Narration? { quizNarration ?? answerNarration ?? lessonNarration ?? tourNarration }
 
   private var quizNarration: Narration? {
     scene.teachingAids.quizSession.map {
@@ -27,13 +27,22 @@ struct LessonDrawing: Drawing {
     }
   }
 
+  private var answerNarration: Narration? {
+    guard let text = scene.narrationOfAnswer, let answer = scene.teachingAids.answer else {
+      return nil
+    }
+    return Narration(text: text.onOneLine, progressLabel: answer.progressLabel, longestText: text)
+  }
+
   private var lessonNarration: Narration? {
     guard let lesson = scene.lesson, lesson.isTaught, scene.teachingAids.answer == nil,
+      lesson.currentAnswer(in: history) == nil,
       lesson.hasText || lesson.reachedStops.isEmpty || lesson.assignmentProgress != nil
         || scene.activeQuestion != nil
     else { return nil }
     guard let stop = lesson.latestStopIndex(in: history) else {
-      let title: String = Self.endingWithFullStop(lesson.scenario.title?.onOneLine ?? "A lesson")
+      let title: String = Self.endingWithFullStop(
+        (scene.partHeading ?? lesson.scenario.title ?? "A lesson").onOneLine)
       let hint: String =
         display.isForRecording ? "" : " " + scene.keys.replacingKeyNames("Press space to begin.")
       return Narration(
@@ -101,7 +110,7 @@ struct LessonDrawing: Drawing {
   }
 
   /// Appends a full stop to a title unless it already ends in punctuation.
-  private static func endingWithFullStop(_ title: String) -> String {
+  static func endingWithFullStop(_ title: String) -> String {
     title.last?.isPunctuation == true ? title : title + "."
   }
 

@@ -19,6 +19,7 @@ extension Model {
       let lastLineIndex: Int = lesson?.lineIndex(ofStop: stopIndex) ?? lines.count - 1
       let line: Int = lines.isEmpty ? 1 : lines[lastLineIndex].number
       // The tabs are prepared for drawing only at a stop that points at something.
+      resumeLessonAnswer(at: .max)
       while turnPageOfStop(1) {}
       _ = handle(Key.character(" "))
       refreshLesson()

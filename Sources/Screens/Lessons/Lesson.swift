@@ -33,7 +33,7 @@ package struct Lesson: Sendable {
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
     narrations = scenario.narrations(isForTerminal: true)
-    hasText = narrations.contains { !$0.isEmpty }
+    hasText = narrations.contains { !$0.isEmpty } || scenario.statements.contains(where: \.isAnswer)
     stopLineIndices = scenario.lessonStopLineIndices
     longestNarration = narrations.max { $0.columns < $1.columns } ?? ""
     stopCount = scenario.lessonStopCount
@@ -114,6 +114,10 @@ package struct Lesson: Sendable {
   /// The index of the lesson stop that the user is skipping ahead to; nil if no skip is in
   /// progress.
   var targetStopIndex: Int?
+  /// The round to show if that stop plays an answer.
+  var targetRound: Int = 0
+  /// The answer of the stop that was visited last, which a digression returns to.
+  @CopyOnWrite var answer: PlayedAnswer?
   /// Whether the user has asked for the outcome, which comes once the file's commands have played.
   var awaitsOutcome: Bool = false
   /// Set if the restart key was just pressed, so that a second press restarts the lesson.
@@ -122,7 +126,7 @@ package struct Lesson: Sendable {
   var shownHintCount = 0
 
   /// The text shown at each point where the lesson waits for the user.
-  let narrations: [String]
+  var narrations: [String]
   let hasText: Bool
   /// The text from which the usual height of the lesson panel is chosen.
   let longestNarration: String
@@ -155,6 +159,7 @@ package struct Lesson: Sendable {
   ///
   /// Stops on other history branches are ignored.
   package func latestStopIndex(in history: History) -> Int? {
+    if let answer = currentAnswer(in: history) { return answer.lessonStop }
     // If several lesson stops share the current step, prefer the one that was visited last.
     if let lastVisitedStopIndex, reachedStops.indices.contains(lastVisitedStopIndex),
       reachedStops[lastVisitedStopIndex].step == history.step,
@@ -192,7 +197,11 @@ extension Model {
     teachingAids.quizSession = nil
     guard let lesson else { return }
     let nextStopIndex = lesson.latestStopIndex(in: history).map { $0 + 1 } ?? 0
-    if nextStopIndex < lesson.reachedStops.count {
+    if let answer = lesson.currentAnswer(in: history), !answer.isAtEnd {
+      resumeLessonAnswer(at: answer.index + 1)
+    } else if lesson.hasRoundsLeft(in: history) {
+      revisitStop(nextStopIndex - 1)
+    } else if nextStopIndex < lesson.reachedStops.count {
       revisitStop(nextStopIndex)
     } else if lesson.isOver, let attempt = lesson.assignmentProgress?.attempt, !attempt.isSolved,
       !attempt.assignment.goals.isEmpty
@@ -210,19 +219,20 @@ extension Model {
   /// Goes back to the furthest lesson stop reached, or to step 0 if the lesson has not started.
   mutating func returnToLesson() {
     if let lastStopIndex = lesson?.reachedStops.indices.last {
-      revisitStop(lastStopIndex)
+      seekStop(lastStopIndex)
     } else if history.step > 0, lesson?.nextLineIndex == 0 {
       history.go(to: 0, step: 0)
     }
   }
 
   /// Moves to the lesson stop with this index, playing the scenario up to it if necessary.
-  mutating func goTo(stop: Int) {
+  mutating func goTo(stop: Int, round: Int = 0) {
     isRunning = false
     guard let lesson else { return }
-    guard stop >= lesson.reachedStops.count else { return revisitStop(stop) }
+    guard stop >= lesson.reachedStops.count else { return revisitStop(stop, round: round) }
     returnToLesson()
     self.lesson?.targetStopIndex = stop
+    self.lesson?.targetRound = round
     playToNextLessonStop()
   }
 
@@ -236,13 +246,18 @@ extension Model {
       goToStart()
       return
     }
-    if lesson.reachedStops[currentStopIndex].step < history.step {
+    if let answer = lesson.currentAnswer(in: history) {
+      resumeLessonAnswer(at: answer.index)
+    } else if lesson.reachedStops[currentStopIndex].step < history.step {
       revisitStop(currentStopIndex)
-    } else if currentStopIndex > 0 {
-      revisitStop(currentStopIndex - 1)
     } else {
-      goToStart()
+      goToStop(before: currentStopIndex)
     }
+  }
+
+  mutating func goToStop(before index: Int) {
+    leaveLessonAnswer()
+    if index > 0 { revisitStop(index - 1, round: .max) } else { goToStart() }
   }
 
   /// Tells the user that the lesson has continued on a new history branch, unless another notice is
@@ -268,11 +283,19 @@ extension Model {
         + " (\(otherBranchesHint))")
   }
 
-  mutating func revisitStop(_ index: Int) {
-    guard let stop = lesson?.reachedStops[index] else { return }
+  mutating func revisitStop(_ index: Int, round: Int = 0) {
+    if seekStop(index) { beginLessonAnswer(atStop: index, from: round) }
+  }
+
+  /// Returns false if the stop's branch was deleted.
+  @discardableResult
+  private mutating func seekStop(_ index: Int) -> Bool {
+    guard let stop = lesson?.reachedStops[index] else { return false }
+    leaveLessonAnswer()
     lesson?.lastVisitedStopIndex = index
     guard let branch = stop.branch, history.branches.indices.contains(branch) else {
-      return showError("the branch with this stop was deleted; \(hint(.restartLesson))")
+      showError("the branch with this stop was deleted; \(hint(.restartLesson))")
+      return false
     }
     if history.branch == branch {
       history.seek(stop.step)
@@ -280,6 +303,7 @@ extension Model {
       history.go(to: branch, step: stop.step)
     }
     applyLessonDisplaySettings()
+    return true
   }
 }
 
@@ -296,6 +320,7 @@ extension Model {
     // the lesson.
     if let attempt = lesson.assignmentProgress?.attempt, !attempt.isSolved { return false }
     let currentStopIndex = lesson.latestStopIndex(in: history)
+    if currentStopIndex.flatMap(lesson.answerLineIndex) != nil { return false }
     let nextStopIndex = currentStopIndex.map { $0 + 1 } ?? 0
     if lesson.reachedStops.indices.contains(nextStopIndex) {
       let nextStop = lesson.reachedStops[nextStopIndex]

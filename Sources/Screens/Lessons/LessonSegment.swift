@@ -36,18 +36,22 @@ extension Model {
   /// Starts playing the lesson up to its next lesson stop (a point where it waits for the user).
   mutating func playToNextLessonStop(animated isAnimated: Bool = false) {
     guard let lesson else { return }
-    let scenarioBreakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
-    continuePlayingLesson(
-      LessonSegment(
-        start: positionInHistory(ofStep: history.step),
-        startBranchID: history.branches[history.branch].id,
-        userBreakpoints: history.breakpoints.filter { !scenarioBreakpoints.contains($0) },
-        initialBreakpoints: history.breakpoints,
-        hasUserSteps: history.end > lesson.reachedStops.last.map {
-          $0.originalBranchLength ?? $0.step
-        } ?? 0,
-        isAnimated: isAnimated, nextLineIndex: lesson.nextLineIndex))
+    continuePlayingLesson(beginSegment(of: lesson, isAnimated: isAnimated))
     startPendingWork()
+  }
+
+  private mutating func beginSegment(of lesson: Lesson, isAnimated: Bool) -> LessonSegment {
+    skipLessonAnswer()
+    let scenarioBreakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
+    return LessonSegment(
+      start: positionInHistory(ofStep: history.step),
+      startBranchID: history.branches[history.branch].id,
+      userBreakpoints: history.breakpoints.filter { !scenarioBreakpoints.contains($0) },
+      initialBreakpoints: history.breakpoints,
+      hasUserSteps: history.end > lesson.reachedStops.last.map {
+        $0.originalBranchLength ?? $0.step
+      } ?? 0,
+      isAnimated: isAnimated, nextLineIndex: lesson.nextLineIndex)
   }
 
   /// Runs scenario lines until the lesson has to wait for the user, reaches a command or ends.
@@ -151,11 +155,23 @@ extension Model {
     applyLessonDisplaySettings()
     // Restore the user's breakpoints, in case a scenario line cleared all breakpoints.
     for condition in segment.userBreakpoints { _ = try? history.perform(.breakAt(condition)) }
+    var round: Int = 0
     if let targetStopIndex = lesson?.targetStopIndex {
       if let lesson, lesson.reachedStops.count <= targetStopIndex, !lesson.isOver, notice == nil {
-        return playToNextLessonStop()
+        // The next segment is queued, because a call would take more of the stack with each stop.
+        let next: LessonSegment = beginSegment(of: lesson, isAnimated: false)
+        let noSteps = ResumableOperation(from: history, forward: 0, untilOneOf: [])
+        workQueue.currentWork = PendingWork(.lesson(next), noSteps, in: history)
+        return
       }
       lesson?.targetStopIndex = nil
+      round = lesson?.targetRound ?? 0
+    }
+    // After an error, the next key starts the answer.
+    if segment.firstProblem == nil, let stop = lesson?.lastVisitedStopIndex,
+      beginLessonAnswer(atStop: stop, from: round)
+    {
+      return
     }
     if lesson?.awaitsOutcome == true {
       lesson?.awaitsOutcome = false

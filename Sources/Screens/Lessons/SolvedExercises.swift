@@ -86,7 +86,7 @@ extension Model {
   /// Text to append to a status message, saying how many exercises are solved; empty until the
   /// exercise list is loaded.
   private var overallProgressSuffix: String {
-    if exercises.isEmpty { return "" }
+    if exercises.isEmpty || playingPartID != nil { return "" }
     if nextExercise == nil { return "; you have solved every exercise" }
     let solvedCount: Int = exercises.count {
       scenarioLibrary.solvedExercises.fewestCommands(for: $0) != nil
@@ -126,7 +126,7 @@ extension Model {
       notice = Notice("\(exercise.name) is now marked as unsolved")
       return .none
     }
-    return .open(exercise.path)
+    return playingPartID == nil ? .open(exercise.path) : execute(FileCommand.openAgain)
   }
 
   /// Opens the Start tab and selects the next unsolved exercise, or the first exercise if all are

@@ -46,7 +46,7 @@ extension Model {
         "the tour cannot run while a lesson is open; press Ctrl-R to start over first")
     }
     (teachingAids.tour, cursor.tab, overlay) = (Tour(.run, in: world), .cluster, nil)
-    notice = Notice("new to PBFT? press S, then Enter, for a five-minute introduction (lesson 0)")
+    notice = Notice("new to PBFT? type :open 0 for a five-minute introduction (lesson 0)")
   }
 
   mutating func leaveTour() {

@@ -1,5 +1,6 @@
 internal import Language
 package import PBFT
+internal import Scenarios
 internal import Search
 internal import Simulation
 

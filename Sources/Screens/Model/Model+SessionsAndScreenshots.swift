@@ -1,5 +1,6 @@
 package import Cells
 internal import Language
+internal import Scenarios
 package import Simulation
 
 /// Handles file commands and shows their results.
@@ -32,10 +33,14 @@ extension Model {
   /// A one-line report appears as a status message, and a longer one opens a window.
   package mutating func show(report lines: [String]) {
     if lines.count > 1 {
-      window = TextWindow(title: "About this session", lines: lines, linesAreParagraphs: true)
+      show(lines, titled: "About this session")
     } else if let line = lines.first {
       notice = Notice(line + (notice.map { "; " + $0.text } ?? ""))
     }
+  }
+
+  package mutating func show(_ paragraphs: [String], titled title: String) {
+    window = TextWindow(title: title, lines: paragraphs, linesAreParagraphs: true)
   }
 
   /// Shows why a file operation failed.
@@ -93,7 +98,9 @@ extension Model {
     case .export(let path, let options): return .export(path, options)
     case .load(let path, let line): return .load(path, toLine: line)
     case .world(let configuration): return .startCluster(configuration)
-    case .openAgain: return openFilePath.map { .open($0) } ?? .startCluster(world.configuration)
+    case .openAgain:
+      if let id = playingPartID { return .openPart(PartList.Place(id, at: .start)) }
+      return openFilePath.map { .open($0) } ?? .startCluster(world.configuration)
     case .open(let name):
       let typedName: String = name.lowercased()
       let demo: DemoFile? =
@@ -106,9 +113,10 @@ extension Model {
 
 /// Prepares the model for screenshots that are made without a terminal.
 extension Model {
-  /// Shows a tab at the given screen size, without any pop-up window, notice or animation.
+  /// Shows a tab at the given screen size, without any pop-up window, notice or animation; an outcome stays.
   package mutating func show(_ newTab: Tab, at size: Size) {
-    (overlay, preferences.showsAnimations) = (nil, false)
+    if openOutcome == nil { overlay = nil }
+    preferences.showsAnimations = false
     _ = perform(.showTab(newTab))
     notice = nil
     _ = update(.resize(size))
@@ -128,12 +136,15 @@ extension Model {
       _ = update(.key(.character(" ")))
       if let notice, notice.isError { return notice.text }
     }
+    if lessonStopNumber == nil { resumeLessonAnswer(at: .max) }
     guard let lessonStopNumber, let lesson,
       lesson.reachedStops.indices.contains(lessonStopNumber - 1),
       lesson.latestStopIndex(in: history) != lessonStopNumber - 1
     else { return nil }
+    leaveLessonAnswer()
     goTo(step: 0)
     for _ in 0..<lessonStopNumber {
+      resumeLessonAnswer(at: .max)
       while turnPageOfStop(1) {}
       _ = update(.key(.character(" ")))
     }

@@ -26,6 +26,7 @@ extension Model {
       teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
       tabs[TimelineTab.self].updateBranchIndices(work.initialBranchNames, toMatch: history)
     }
+    if case .note(let text) = command { listNote(text, replacing: work.originalUserNote) }
     if case .note(let text) = command, let note = work.originalUserNote, !text.isEmpty {
       notice = Notice("replaced the note \"\(note)\"")
     } else if let text = confirmation(command) {

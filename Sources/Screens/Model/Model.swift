@@ -42,6 +42,7 @@ package struct Model: SharedState, Sendable {
       ))
     preferences = Preferences(theme: theme, glyphs: glyphs)
     teachingAids = TeachingAids(lesson: lesson)
+    teachingAids.lesson?.answer = nil
     historyCache.previousWorld = history.previousWorld
     if comparesProtocols { cursor.tab = .compare }
     if currentLessonDisplay.tabSelection == .network,

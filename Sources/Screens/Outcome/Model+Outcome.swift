@@ -1,6 +1,7 @@
 internal import Evidence
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Search
 internal import Simulation
 
@@ -63,7 +64,7 @@ extension Model {
     }
     guard lesson?.hasText != true, history.faults.isEmpty else { return nil }
     return configuration.resetting(
-      Setting.allCases.filter { ![.protocol, .seed, .scheme, .without].contains($0) })
+      configuration.settingsInQuestion)
   }
 
   /// Returns the current step, unless a question's set-up or its outcome has just let time pass.

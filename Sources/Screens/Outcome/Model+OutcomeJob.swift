@@ -11,6 +11,7 @@ extension Model {
   mutating func beginOutcome(
     to purpose: OutcomeJob.Purpose = .show, ignoresLaterCommands: Bool = false
   ) {
+    if teachingAids.answer?.lessonStop != nil { return resumeLessonAnswer(at: .max) }
     let hasLinesToPlay: Bool = lesson.map { !$0.isOver } ?? false
     let isAtStartOfFile: Bool = hasPlainFile && hasLinesToPlay && history.end == 0
     if isAtStartOfFile {
@@ -22,7 +23,7 @@ extension Model {
         throw CommandError("nothing has happened yet", help: hint(.nextLessonStop))
       }
       let remark: String? = prepareOutcome()
-      let fork: OutcomeJob.Fork? = ignoresLaterCommands ? try forkBeforeNextCommand() : nil
+      let fork: OutcomeJob.Fork? = ignoresLaterCommands ? try history.forkBeforeNextCommand() : nil
       let trial: OutcomeTrial = OutcomeTrial(
         fork?.history ?? history, answering: currentQuestion, comparingWith: defaultsToCompare,
         findsRemedies: !isExerciseUnsolved && !hasUnsolvedExercise)
@@ -31,15 +32,6 @@ extension Model {
       return refuseJob(error)
     }
     startJob()
-  }
-
-  private func forkBeforeNextCommand() throws(CommandError) -> OutcomeJob.Fork? {
-    guard let next = history.recordedCommands(after: history.step, upTo: history.end).first else {
-      return nil
-    }
-    var forked: History = try history.forked(at: next.step - 1, named: nil)
-    forked.seek(history.step)
-    return OutcomeJob.Fork(step: next.step - 1, history: forked)
   }
 
   /// Reports that a jump has found nothing, and what happens instead.
@@ -57,13 +49,29 @@ extension Model {
       case nil: return workQueue.outcome = job
       case .reached(let outcome, let newHistory):
         workQueue.outcome = job
+        let question: AskedQuestion? = currentQuestion
         show(outcome, on: newHistory, remark: job.remark)
+        if let question { listShownOutcome(of: question) }
       case .explained(let causes): shownOutcome?.add(causes)
       }
     } catch {
       return showError(error.description)
     }
-    if case .playAnswer = job.purpose, !workQueue.awaitsJob { playShownOutcome() }
+    if !workQueue.awaitsJob { playAnswer(ifWantedBy: job.purpose) }
+  }
+
+  private mutating func playAnswer(ifWantedBy purpose: OutcomeJob.Purpose) {
+    switch purpose {
+    case .show, .explainFailedJump: break
+    case .playAnswer(let continuesList):
+      let id: Int? =
+        continuesList ? currentQuestion.flatMap { parts[key: history.key(of: $0)]?.id } : nil
+      let next: PartList.Entry? = id.flatMap { parts.neighbour(1, of: $0) }
+      playShownOutcome()
+      teachingAids.answer?.nextPartID = next?.id
+    case .playLessonAnswer(let stop, let question, let round):
+      playLessonAnswer(to: question, atStop: stop, from: round)
+    }
   }
 
   private mutating func show(_ outcome: Outcome, on newHistory: History, remark: String?) {
@@ -73,7 +81,7 @@ extension Model {
     playback.undoLog.record(from: startStep, in: history)
     let text: String? = comparesProtocols ? "this is the outcome in \(world.protocolName)" : remark
     notice = text.map { Notice($0) }
-    shownOutcome = ShownOutcome(outcome, askedAt: questionStep, in: history)
+    shownOutcome = ShownOutcome(outcome, askedAt: questionStep, from: startStep, in: history)
     window = OutcomeWindow()
     teachingAids.answer = nil
     playback.shownRound = nil

@@ -7,20 +7,24 @@ internal import Simulation
 struct ShownOutcome: Sendable {
   @CopyOnWrite private(set) var outcome: Outcome
   let questionStep: Int
-  private let (step, branchID): (Int, Int)
+  /// The steps from the one at which it was asked for to the one at which it is shown.
+  let steps: ClosedRange<Int>
+  private let branchID: Int
 
   /// Whether its causes are yet to come.
   var isSearching: Bool = true
+  /// Whether the user has closed it, other than on the way to saving or quitting.
+  var isDismissed: Bool = false
   private(set) var paragraphs: [String]
   private(set) var turningPoints: [OutcomeFormatter.TurningPoint]
   private(set) var evidence: [OutcomeFormatter.Section] = []
   private(set) var overlap: QuorumOverlap?
 
-  init(_ outcome: Outcome, askedAt questionStep: Int, in history: History) {
+  init(_ outcome: Outcome, askedAt questionStep: Int, from startStep: Int, in history: History) {
     let words: OutcomeFormatter = OutcomeFormatter(outcome)
     self.outcome = outcome
     self.questionStep = questionStep
-    step = history.step
+    steps = min(startStep, history.step)...history.step
     branchID = history.branches[history.branch].id
     paragraphs = words.paragraphs
     turningPoints = words.turningPoints
@@ -35,7 +39,7 @@ struct ShownOutcome: Sendable {
   }
 
   func isCurrent(in history: History) -> Bool {
-    (step, branchID) == (history.step, history.branches[history.branch].id)
+    (steps.upperBound, branchID) == (history.step, history.branches[history.branch].id)
   }
 
   mutating func add(_ causes: OutcomeCauses) {

@@ -130,7 +130,7 @@ extension Model {
 
   /// Prints the introductory lines that precede the first input.
   package func printGreeting(_ output: (String) -> Void) {
-    if let title = lesson?.scenario.title { output(title.escapingControlCharacters) }
+    if let title = partHeading ?? lesson?.scenario.title { output(title.escapingControlCharacters) }
     if hasPlainFile {
       output(NextStepHint.playFile.plainModeText)
     } else if let lesson {

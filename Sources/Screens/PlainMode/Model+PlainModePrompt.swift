@@ -1,6 +1,7 @@
 internal import Cells
 internal import Language
 internal import PromptLanguage
+internal import Scenarios
 internal import Simulation
 
 /// Execution of typed commands in the line-based `--plain` mode, which reuses the full-screen
@@ -161,8 +162,17 @@ extension Model {
       }
       return .none
     case .withoutArguments(.questions):
-      listQuestions()
-      (window as? QuestionsWindow)?.plainModeLines.forEach(printLine)
+      let questions: [RecordedQuestion] = history.recordedQuestions
+      if questions.isEmpty { printLine("no question has been asked in this session") }
+      for (index, asked) in questions.enumerated() {
+        printLine("play-answer \(index + 1)  # \(asked.question.words)")
+      }
+      return .none
+    case .parts(.list):
+      if parts.entries.isEmpty { printLine(Self.noPartsText) }
+      for (index, entry) in parts.entries.enumerated() {
+        printLine("parts play \(index + 1)  # \(entry.part.title)")
+      }
       return .none
     case .playAnswer:
       let effect: UpdateEffect = submitToPrompt(command.text, printLine)
@@ -174,7 +184,8 @@ extension Model {
       .withoutArguments(.tour):
       printLine("`\(command.text)` works only in the full-screen display; try `help`")
       return .none
-    case .theme, .setSpeed, .setOption, .withoutArguments(.pause), .withoutArguments(.picture),
+    case .parts, .theme, .setSpeed, .setOption, .withoutArguments(.pause),
+      .withoutArguments(.picture),
       .withoutArguments(.quit), .withoutArguments(.newSession),
       .withoutArguments(.saveAndQuit):
       return submitToPrompt(command.text, printLine)

@@ -21,6 +21,11 @@ extension Model {
     let before: (moment: Moment, world: World) = stateSnapshot
     moveThroughAnswer(direction)
     refreshDerivedState(before)
-    if notice == nil { roundLines.forEach(printLine) }
+    guard notice == nil else { return }
+    if teachingAids.answer == nil {
+      printNarration(printLine)
+    } else {
+      roundLines.forEach(printLine)
+    }
   }
 }

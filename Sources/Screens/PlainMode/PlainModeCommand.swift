@@ -110,6 +110,11 @@ extension Model {
   mutating func perform(
     _ command: PlainModeCommand, _ arguments: [String], _ printLine: (String) -> Void
   ) -> UpdateEffect {
+    if command == .next || command == .previous,
+      let place = placeInOtherPart(command == .next ? 1 : -1)
+    {
+      return .openPart(place)
+    }
     switch command {
     case .next where movesThroughAnswer(1): moveThroughAnswerAndPrint(1, printLine)
     case .previous where movesThroughAnswer(-1): moveThroughAnswerAndPrint(-1, printLine)
@@ -181,7 +186,10 @@ extension Model {
   }
 
   /// Prints the explanation and any question for the point that the lesson has reached.
-  private func printNarration(_ printLine: (String) -> Void) {
+  func printNarration(_ printLine: (String) -> Void) {
+    // The job that finds a stop's answer prints it.
+    guard !isWorking else { return }
+    if teachingAids.answer?.lessonStop != nil { return roundLines.forEach(printLine) }
     guard let lesson, lesson.isTaught, let lessonStopIndex = lesson.latestStopIndex(in: history)
     else { return }
     let drawing: LessonDrawing = LessonDrawing(scene: Scene(plainModeModel))
@@ -282,7 +290,7 @@ extension Model {
   /// The commands that control the display, which plain mode describes in its own words or lacks.
   private static let displayKeywords: [String] =
     ScreenCommand.table.keywords.filter {
-      !["questions", "play-answer", "new-session"].contains($0)
+      !["parts", "questions", "play-answer", "new-session"].contains($0)
     } + [
       "focus", "big", "values",
     ]

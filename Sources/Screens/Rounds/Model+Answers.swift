@@ -1,12 +1,13 @@
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Search
 internal import Simulation
 
 /// Plays the answer to a question with the keys of a lesson.
 extension Model {
   /// Whether a lesson has stops left for its keys; a rule's demo that answers a question does not count.
-  private var lessonKeepsItsKeys: Bool {
+  var lessonKeepsItsKeys: Bool {
     lesson != nil && !isPastLastStop && currentQuestion?.opensSession != true
   }
 
@@ -32,6 +33,7 @@ extension Model {
   mutating func moveThroughAnswer(_ direction: Int) {
     guard let answer = teachingAids.answer else { return playShownOutcome() }
     guard let index = answer.neighbour(direction, of: history.step) else {
+      if direction < 0, let stop = answer.lessonStop { return goToStop(before: stop) }
       return notice = Notice(
         direction > 0 ? "this is the end of the answer; \(hint(.takeBack))" : "this is the question"
       )
@@ -43,7 +45,9 @@ extension Model {
   mutating func playAnswer(toQuestion number: Int?) {
     overlay = nil
     guard let number else {
-      return shownOutcome == nil ? beginOutcome(to: .playAnswer) : playShownOutcome()
+      if teachingAids.answer?.lessonStop != nil { return resumeLessonAnswer(at: 0) }
+      return shownOutcome == nil
+        ? beginOutcome(to: .playAnswer(continuesList: false)) : playShownOutcome()
     }
     let questions: [RecordedQuestion] = history.recordedQuestions
     guard questions.indices.contains(number - 1) else {
@@ -53,23 +57,30 @@ extension Model {
     }
     history.go(to: questions[number - 1].branch, step: questions[number - 1].question.end)
     teachingAids.answer = nil
-    beginOutcome(to: .playAnswer, ignoresLaterCommands: true)
+    beginOutcome(to: .playAnswer(continuesList: !display.isPlainMode), ignoresLaterCommands: true)
   }
 
   mutating func playShownOutcome() {
     guard let shownOutcome else { return }
-    teachingAids.answer = PlayedAnswer(shownOutcome, in: self)
+    let start: Int = startOfAnswer(askedAt: shownOutcome.questionStep)
+    play(PlayedAnswer(shownOutcome, from: start, in: self), from: 0)
+  }
+
+  mutating func play(_ answer: PlayedAnswer, from index: Int) {
+    teachingAids.answer = answer
     stopSearchForCauses()
     cursor.sequence = nil
     if [.timeline, .rules, .start].contains(tab) { cursor.tab = .cluster }
-    goToStopOfAnswer(0)
+    goToStopOfAnswer(min(index, answer.stops.count - 1))
   }
 
-  private mutating func goToStopOfAnswer(_ index: Int) {
+  mutating func goToStopOfAnswer(_ index: Int) {
     guard let answer = teachingAids.answer else { return }
     let step: Int = history.step
     history.seek(answer.stops[index].step)
     teachingAids.answer?.index = index
+    teachingAids.pageOfStop = 0
+    if answer.lessonStop != nil { lesson?.answer?.index = index }
     isRunning = false
     if window?.showsCurrentStep != true { overlay = nil }
     show(answer.stops[index], comingFrom: step)

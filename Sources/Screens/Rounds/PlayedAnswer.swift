@@ -9,15 +9,19 @@ struct PlayedAnswer: Sendable {
   static let maxStopCount: Int = 14
 
   let outcome: ShownOutcome
-  let stops: [ShownRound]
+  var stops: [ShownRound]
+  /// The index of the lesson's stop that plays this answer; nil for the user's own question.
+  var lessonStop: Int?
+  /// The listed part that follows this answer, if the user has chosen it by its number.
+  var nextPartID: Int?
   /// The index of the stop that was visited last.
   var index: Int = 0
-  private let branchID: Int
+  let branchID: Int
 
   /// Finds the stops for the outcome that the model has reached.
-  init(_ outcome: ShownOutcome, in model: Model) {
+  init(_ outcome: ShownOutcome, from start: Int, in model: Model) {
     let history: History = model.history
-    let start: Int = model.startOfAnswer(askedAt: outcome.questionStep)
+
     let all: [Round] = history.rounds(since: max(start - 1, 0))
     let rounds: [Round] = all.filter { $0.lastStep > start }.folded(
       to: Self.maxStopCount - 2, under: history.world.configuration)
@@ -25,8 +29,8 @@ struct PlayedAnswer: Sendable {
       ShownRound($0, in: history)
     }
     let setUp: [String] = lastByHand?.sentences ?? []
-    let words: String = model.currentQuestion?.words.escapingControlCharacters ?? ""
-    let title: String = words.isEmpty ? "What happens next?" : "What if: \(words)?"
+    let words: String = model.currentQuestion.map(history.phrase) ?? ""
+    let title: String = words.isEmpty ? "What happens next?" : "What if \(words)?"
     let question: [String] =
       setUp.map { words.isEmpty ? "\($0) \(title)" : "\(title) \($0)" } + [title]
     stops =
@@ -35,6 +39,8 @@ struct PlayedAnswer: Sendable {
       + [model.shownRound ?? ShownRound(step: history.step, sentences: [outcome.paragraphs[0]])]
     (self.outcome, branchID) = (outcome, history.branches[history.branch].id)
   }
+
+  var isAtEnd: Bool { index == stops.count - 1 }
 
   var progressLabel: String { "\(index + 1)/\(stops.count)" }
 

@@ -13,6 +13,8 @@ struct ShownRound: Sendable {
   var start: Instant?
   /// The view that starts in the round, if one does.
   var newView: View?
+  /// Whether the text is a lesson's own, which stands in the lesson's panel.
+  var isNarration: Bool = false
 }
 
 extension ShownRound {

@@ -1,3 +1,4 @@
+internal import Explanations
 internal import Evidence
 internal import Language
 internal import PBFT
@@ -6,7 +7,10 @@ package import Simulation
 
 /// One stop of the answer to a question of the session, for a web page.
 package struct AnswerStopSummary: Sendable {
-  package let question: String
+  /// The title of a question of the session; nil in a lesson's answer.
+  package let title: String?
+  /// The index of the lesson's stop that plays the answer.
+  package let lessonStop: Int?
   /// The stop's index within its answer, and the number of stops there.
   package let place: (index: Int, count: Int)
   package let moment: Moment
@@ -19,8 +23,24 @@ package struct AnswerStopSummary: Sendable {
 extension Model {
   /// Runs a question of the session, counted from 1, to its outcome and returns the stops.
   package mutating func answerStops(ofQuestion number: Int) -> [AnswerStopSummary] {
-    let words: String = history.recordedQuestions[number - 1].question.words
+    let question: AskedQuestion = history.recordedQuestions[number - 1].question
     playAnswer(toQuestion: number)
+    return takeAnswerStops(titled: "What if \(history.phrase(for: question))?")
+  }
+
+  /// Plays the answers that the lesson has reached, and returns their stops.
+  package mutating func answerStopsOfLesson() -> [AnswerStopSummary] {
+    guard let lesson else { return [] }
+    defer { leaveLessonAnswer() }
+    self.lesson?.narrations = lesson.scenario.narrations(isForTerminal: false)
+    return lesson.reachedStops.indices.filter { lesson.answerLineIndex(ofStop: $0) != nil }.flatMap
+    {
+      revisitStop($0)
+      return takeAnswerStops(titled: nil)
+    }
+  }
+
+  private mutating func takeAnswerStops(titled title: String?) -> [AnswerStopSummary] {
     guard let answer = teachingAids.answer.take() else { return [] }
     (playback.shownRound, notice) = (nil, nil)
     history.seek(answer.stops[answer.stops.count - 1].step)
@@ -30,7 +50,7 @@ extension Model {
     return answer.stops.enumerated().map { index, stop in
       let isLast: Bool = index == answer.stops.count - 1
       return AnswerStopSummary(
-        question: words, place: (index, answer.stops.count),
+        title: title, lessonStop: answer.lessonStop, place: (index, answer.stops.count),
         moment: Moment(branch: history.branch, step: stop.step),
         text: isLast ? answer.outcome.paragraphs.joined(separator: " ") : stop.sentences[0],
         panel: isLast ? quorums : viewChangeSummary(at: stop), round: stop)

@@ -41,9 +41,9 @@ extension ClusterDrawing {
   private static let summaryGridWidth: Int = 78
   private static let maxSummaryLogLines: Int = 3
 
-  fileprivate var clusterSummary: ClusterSummary {
+  fileprivate func clusterSummary(hasCards: Bool) -> ClusterSummary {
     let width: Int = Self.summaryCardWidth
-    let cards: [ClusterSummary.ReplicaSummary] = world.machines.map { id in
+    let cards: [ClusterSummary.ReplicaSummary] = (hasCards ? world.machines : []).map { id in
       let linkLabel: [Span] = scene.linkLabel(id, width: width)
       let log: [LogLine] = logLines(of: .replica(id), width: width, atMost: Self.maxSummaryLogLines)
       return ClusterSummary.ReplicaSummary(
@@ -102,25 +102,30 @@ package struct StepSummary: Sendable {
   package let waitingForText: String?
   package let network: NetworkSnapshot?
 
-  /// Without `looksAhead`, the waiting line has no forecast, which would take a trial run.
-  package init(_ model: Model, looksAhead: Bool = true) {
+  /// The largest cluster whose cards and waiting line are worth their time at every step.
+  private static let maxReplicasInDetail: Int = 7
+
+  /// Only at a stop does the waiting line have a forecast, which takes a trial run.
+  ///
+  /// Between stops, a large cluster has only its logs, its clients and the last event.
+  package init(_ model: Model, isAtStop: Bool = true) {
+    let isDetailed: Bool = isAtStop || model.totalReplicaCount <= Self.maxReplicasInDetail
     let scenes: [Scene] = model.scenesPerProtocol
     network = NetworkSnapshot(model)
-    clusters = scenes.map { ClusterDrawing(scene: $0).clusterSummary }
+    clusters = scenes.map { ClusterDrawing(scene: $0).clusterSummary(hasCards: isDetailed) }
     let sentences: [String] = CommentaryDrawing(scene: scenes[0], notice: model.notice)
       .headlineTexts
     lastEventText =
       scenes[0].omits(.neededVotes)
       ? "" : sentences[model.history.step == 0 ? sentences.count - 1 : 0]
+    guard isDetailed, !scenes[0].omits(.neededVotes) else {
+      waitingForText = nil
+      return
+    }
     let diagnosis: Diagnosis = Diagnosis(of: model.world, findsRemedies: false)
-    let waitingForWordings: [String] =
-      scenes[0].omits(.neededVotes)
-      ? []
-      : DiagnosisFormatter(
-        looksAhead ? diagnosis.completed : diagnosis, in: model.world,
-        scenes[0].formatter
-      )
-      .waitingLineTexts
-    waitingForText = waitingForWordings.first { $0.count <= 100 } ?? waitingForWordings.last
+    let wordings: [String] = DiagnosisFormatter(
+      isAtStop ? diagnosis.completed : diagnosis, in: model.world, scenes[0].formatter
+    ).waitingLineTexts
+    waitingForText = wordings.first { $0.count <= 100 } ?? wordings.last
   }
 }

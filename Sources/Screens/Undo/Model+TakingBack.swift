@@ -57,7 +57,8 @@ extension Model {
 
 extension SharedState {
   var stepOfLatestStop: Int {
-    lesson.flatMap { lesson in
+    if let answer = lesson?.currentAnswer(in: history) { return answer.stops[0].step }
+    return lesson.flatMap { lesson in
       lesson.latestStopIndex(in: history).map { lesson.reachedStops[$0].step }
     } ?? 0
   }

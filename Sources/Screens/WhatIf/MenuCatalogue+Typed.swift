@@ -28,6 +28,8 @@ extension MenuCatalogue {
       $0.commands == commands && $0.group != .combined && $0.demoPath == nil
     }
     let situations: [Situation] = commands.compactMap { Situation.needed(by: $0, in: world) }
-    return same ?? item(Self.typedTag, text, commands, needs: situations.first, explanation)
+    var typed: MenuItem = item(Self.typedTag, text, commands, needs: situations.first, explanation)
+    typed.isTitledAsTyped = true
+    return same ?? typed
   }
 }

@@ -91,7 +91,7 @@ extension MenuItem {
     }
     if script.commands.isEmpty { problem = "this needs its set-up" }
     return Plan(
-      question: script.question(words(in: state.world)),
+      question: script.question(recordedWords(in: state.world)),
       timing: timings.isEmpty ? nil : timings.joined(separator: " "),
       problem: script.error?.description ?? problem)
   }
@@ -128,7 +128,8 @@ extension MenuItem {
           text.isEmpty ? base : try Configuration(parsing: text, base: base)
         var script: CommandScript = CommandScript(Self.newWorld(cluster))
         script.ask(commands, in: situation)
-        var question: PlannedQuestion = script.question(title)
+        var question: PlannedQuestion = script.question(
+          recordedWords(for: cluster, settings, commands))
         question.settings = settings
         if Self.changesNothing(question, in: cluster) { question.remark = Self.noEffectRemark }
         return Plan(

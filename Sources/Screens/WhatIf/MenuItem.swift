@@ -57,6 +57,8 @@ struct MenuItem: Hashable, Sendable {
   /// Whether the user chooses the situation, among `Situation.timings`.
   var hasTiming: Bool = false
   var prominence: Prominence = .ordinary
+  /// Whether the title is the text that the user has typed.
+  var isTitledAsTyped: Bool = false
   var isActive: Bool = false
   /// Whether the item ends a fault that is in force.
   var isRepair: Bool = false
@@ -108,4 +110,20 @@ struct MenuItem: Hashable, Sendable {
 extension MenuItem {
   /// Returns whether a typed text is the whole title.
   func isTitled(_ text: String) -> Bool { title.lowercased() == text.lowercased() }
+}
+
+/// The words under which a question is recorded.
+///
+/// What the user has typed may be abbreviated, so its commands are recorded instead.
+extension MenuItem {
+  func recordedWords(in world: World) -> String {
+    isTitledAsTyped ? commands.map(\.text).joined(separator: "; ") : words(in: world)
+  }
+
+  func recordedWords(for cluster: Configuration, _ settings: [Setting], _ commands: [Command])
+    -> String
+  {
+    guard case .cluster = effect, !settings.isEmpty else { return title }
+    return ([cluster.text(of: settings)] + commands.map(\.text)).joined(separator: "; ")
+  }
 }

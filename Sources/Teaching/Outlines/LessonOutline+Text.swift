@@ -16,11 +16,15 @@ extension LessonOutline {
     ].filter { !$0.1.isEmpty }
   }
 
-  package var markdown: String {
-    var lines = ["# \((scenario.title ?? "A lesson").escapedForMarkdown)", ""]
+  package var markdown: String { markdown(level: 1) }
+
+  /// Returns the outline with its title as a heading of this level.
+  func markdown(level: Int) -> String {
+    let marks: String = String(repeating: "#", count: level)
+    var lines = ["\(marks) \((scenario.title ?? "A lesson").escapedForMarkdown)", ""]
     lines += metadataEntries.map { "- \($0.name): \($0.text.escapedForMarkdown)" }
     for (index, stop) in lessonStops.enumerated() {
-      lines += ["", "## Stop \(index + 1)", ""]
+      lines += ["", "\(marks)# Stop \(index + 1)", ""]
       if !stop.text.isEmpty { lines += [stop.text.escapedForMarkdown, ""] }
       lines += stop.notes.map { "> \($0.escapedForMarkdown)" }
       lines += details(stop).map { "- \($0.escapedForMarkdown)" }
@@ -28,14 +32,20 @@ extension LessonOutline {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  package var html: String {
-    var lines = [
+  package var html: String { Self.page(titled: scenario.title ?? "A lesson", body: htmlLines) }
+
+  static func page(titled title: String, body: [String]) -> String {
+    let head: [String] = [
       "<!DOCTYPE html>", "<html lang=\"en\"><head><meta charset=\"utf-8\">",
-      "<title>\((scenario.title ?? "A lesson").escapedForXML)</title>",
+      "<title>\(title.escapedForXML)</title>",
       "<style>body{font:11pt/1.45 Georgia,serif;max-width:44em;margin:2em auto;padding:0 1em}"
         + "h1{font-size:15pt}h2{font-size:11pt;margin-bottom:0}blockquote{color:#555}</style></head><body>",
-      "<h1>\((scenario.title ?? "A lesson").escapedForXML)</h1>", "<ul>",
     ]
+    return (head + body + ["</body></html>", ""]).joined(separator: "\n")
+  }
+
+  var htmlLines: [String] {
+    var lines: [String] = ["<h1>\((scenario.title ?? "A lesson").escapedForXML)</h1>", "<ul>"]
     lines += metadataEntries.map { "<li>\($0.name): \($0.text.escapedForXML)</li>" } + ["</ul>"]
     for (index, stop) in lessonStops.enumerated() {
       lines.append("<h2>Stop \(index + 1)</h2>")
@@ -46,7 +56,7 @@ extension LessonOutline {
         lines.append("<ul>" + details.map { "<li>\($0.escapedForXML)</li>" }.joined() + "</ul>")
       }
     }
-    return (lines + ["</body></html>", ""]).joined(separator: "\n")
+    return lines
   }
 
   /// Returns the outline's bullet points for one place where the lesson waits, such as a question's
@@ -60,7 +70,7 @@ extension LessonOutline {
         ? ["Students type: \(question.answerKind?.expectedInputText ?? "an answer")"]
         : question.listedChoices
     }
-    guard let assignment = stop.assignment else { return [] }
+    guard let assignment = stop.assignment else { return stop.answerTexts }
     return assignment.goals.map { "Goal: \($0.text ?? $0.condition.text)" }
       + assignment.hints.map { "Hint: \($0)" }
       + (assignment.solution.isEmpty

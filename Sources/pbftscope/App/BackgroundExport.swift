@@ -8,29 +8,27 @@ final class BackgroundExport: @unchecked Sendable {
   private let completion: DispatchGroup = DispatchGroup()
   /// The serial queue that guards the properties below.
   private let queue: DispatchQueue = DispatchQueue(label: "export")
-  private var progress: ExportProgress?
+  private var progress: String = "exporting"
   private var result: Result<RunExporter.Output, any Error>?
   private var isCancelled: Bool = false
 
-  init(_ exporter: RunExporter, format: ExportFormat) {
+  init(_ job: ExportJob) {
     DispatchQueue.global().async(group: completion) {
-      var exporter: RunExporter = exporter
-      exporter.shouldContinue = { progress in
-        self.queue.sync {
-          self.progress = progress
-          return !self.isCancelled
-        }
-      }
       withLargeStack {
         let result: Result<RunExporter.Output, any Error> = Result {
-          try exporter.export(as: format)
+          try job.run { progress in
+            self.queue.sync {
+              self.progress = progress
+              return !self.isCancelled
+            }
+          }
         }
         self.queue.sync { self.result = result }
       }
     }
   }
 
-  var progressText: String { queue.sync { progress?.description ?? "exporting" } }
+  var progressText: String { queue.sync { progress } }
 
   /// Waits for the output; nil if it is not ready in time.
   func output(withinMilliseconds milliseconds: Int) throws -> RunExporter.Output? {

@@ -6,25 +6,19 @@ internal import Simulation
 internal import Terminal
 
 extension EventLoop {
-  /// Runs the `:export` command, which writes the current run to `path`.
+  /// Runs the `:export` command, which writes the current run or the list of parts to `path`.
   ///
   /// `wait` returns the finished output, or nil if the user stops the export.
   mutating func export(
     to path: String, _ options: ExportOptions,
     waitingWith wait: (inout EventLoop, BackgroundExport) throws -> RunExporter.Output?
   ) {
-    guard let format = options.format ?? ExportFormat(path: path) else {
-      return model.showFileError("\(path): \(ExportFormat.unknownExtensionHelp)")
-    }
     let resolvedPath: String = SessionFile.absolutePath(of: path)
-    let title: String =
-      model.openFilePath.map(defaultExportTitle) ?? "A run of \(model.world.protocolName)"
     do {
+      let export: ExportJob = try exportJob(to: path, options)
       try OutputFile.requireSafeToOverwrite(resolvedPath)
-      let file: OutputFile = try OutputFile(resolvedPath)
-      let exporter: RunExporter = RunExporter(
-        model.history, lesson: model.lesson, name: title, options: options)
-      let job: BackgroundExport = BackgroundExport(exporter, format: format)
+      let file: OutputFile = try OutputFile(resolvedPath, isSession: export.writesLecture)
+      let job: BackgroundExport = BackgroundExport(export)
       guard let result = try wait(&self, job) else {
         job.cancel()
         deferredInputs = []
@@ -32,11 +26,34 @@ extension EventLoop {
       }
       file.write(result.text)
       try file.finish()
-      model.showNotice(
-        "exported: \(path), \(result.summary)" + (result.warning.map { "; \($0)" } ?? "")
-          + (format == .html ? remarkOnEarlierQuestions : ""))
+      report(result, of: export, to: path)
     } catch {
       model.showFileError((error as? FileError)?.message ?? "\(error)")
+    }
+  }
+
+  private func exportJob(to path: String, _ options: ExportOptions) throws(FileError) -> ExportJob {
+    guard let format = options.format ?? ExportFormat(path: path) else {
+      if ExportFormat.isLecture(path: path) {
+        return try ExportJob(lectureOf: model, to: path, options: options)
+      }
+      throw FileError("\(path): \(ExportFormat.unknownExtensionHelp)")
+    }
+    let title: String =
+      model.openFilePath.map(defaultExportTitle) ?? "A run of \(model.world.protocolName)"
+    return ExportJob(model, as: format, name: title, options: options)
+  }
+
+  private mutating func report(_ result: RunExporter.Output, of job: ExportJob, to path: String) {
+    var clauses: [String] = ["exported: \(path), \(result.summary)"]
+    if job.writesLecture { clauses.append("pbftscope \(shellQuoted(path)) plays it") }
+    if job.isOfList, model.hasUnansweredQuestion {
+      clauses.append("the run on the screen is left out until you ask for its outcome")
+    }
+    if !job.isOfList, let warning = result.warning { clauses.append(warning) }
+    model.showNotice(clauses.joined(separator: "; "))
+    if job.isOfList, let warning = result.warning {
+      model.show([warning], titled: "Parts that are left out")
     }
   }
 

@@ -93,6 +93,8 @@ extension EventLoop {
       export(to: path, options) { try $0.waitWithoutScreen(for: $1) }
     case .load(let path, let line): load(path, toLine: line, by: InterruptHandler.read)
     case .open(let path): open(path, by: InterruptHandler.read)
+    case .openPart(let place): openPart(at: place)
+    case .reload: reload()
     case .startCluster(let configuration): startCluster(configuration)
     case .askInNewSession(let session): ask(in: session)
     case .startOver: startOver()

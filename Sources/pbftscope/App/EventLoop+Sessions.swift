@@ -8,12 +8,13 @@ internal import Simulation
 /// Saves the session, and replaces it with another.
 extension EventLoop {
   /// Each earlier session keeps its journal open, and macOS allows 256 open files.
-  private static let maxEarlierSessions: Int = 100
+  static let maxEarlierSessions: Int = 100
 
-  /// Warns that a file holds one session, if questions were asked before this one was opened.
-  var remarkOnEarlierQuestions: String {
-    earlierSessions.allSatisfy { $0.model.history.recordedQuestions.isEmpty }
-      ? "" : "; the earlier cluster's questions are not included"
+  /// Warns that a file holds one session, if the list of parts holds more.
+  private var remarkOnOtherParts: String {
+    let count: Int = model.partCountBeyondSession
+    return count == 0
+      ? "" : "; it lacks \(pluralised(count, "part")) of the list, which `export NAME.pbft` keeps"
   }
 
   mutating func save(_ path: String) {
@@ -24,7 +25,7 @@ extension EventLoop {
       overwritableFiles.record(resolvedPath)
       let stepCount = model.history.stepCount
       model.showNotice(
-        "saved: \(path), \(pluralised(stepCount, "step")); pbftscope \(shellQuoted(path)) opens it\(remarkOnEarlierQuestions)"
+        "saved: \(path), \(pluralised(stepCount, "step")); pbftscope \(shellQuoted(path)) opens it\(remarkOnOtherParts)"
       )
     } catch {
       model.showFileError(error.message)
@@ -34,26 +35,37 @@ extension EventLoop {
   mutating func load(
     _ path: String, toLine line: Int?, by read: SessionReadFunction = readWithoutScreen
   ) {
-    guard let (autosaveNote, report) = replaceSession(path, toLine: line, by: read) else { return }
+    guard let (autosaveNote, run) = replaceSession(path, toLine: line, by: read) else { return }
     model.showNotice(
       "loaded: \(path), step \(model.history.step) of \(model.history.end)\(autosaveNote)")
-    model.show(report: report.lines)
+    finishOpening(run)
+  }
+
+  private mutating func finishOpening(_ run: SessionFile.LoadedRun) {
+    model.listParts(of: run)
+    model.restoreScreen(of: run)
+    model.show(report: run.report.lines)
   }
 
   /// Replaces the current session with a demo, scenario or saved session, given by name or path.
-  mutating func open(_ name: String, by read: SessionReadFunction = readWithoutScreen) {
+  @discardableResult
+  mutating func open(_ name: String, by read: SessionReadFunction = readWithoutScreen)
+    -> SessionFile.LoadedRun?
+  {
     let path = resolveScenarioPath(name)
     guard
       access(SessionFile.absolutePath(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil
         || name.contains(where: "./~".contains)
     else {
-      return model.showFileError(
+      model.showFileError(
         "there is no demo or file \(name); try `open 2-primary-crash`, or `demos` for a list")
+      return nil
     }
-    guard let (autosaveNote, report) = replaceSession(path, toLine: nil, by: read) else { return }
+    guard let (autosaveNote, run) = replaceSession(path, toLine: nil, by: read) else { return nil }
     let continueLessonHint = model.lesson == nil ? "" : "; \(model.hint(.nextLessonStop))"
     model.showNotice("opened: \(path)\(continueLessonHint)\(autosaveNote)")
-    model.show(report: report.lines)
+    finishOpening(run)
+    return run
   }
 
   /// Replaces the current session with a new cluster of this configuration.
@@ -123,7 +135,7 @@ extension EventLoop {
       remark: model.scenarioLibrary.isAutosaved ? "" : autosaveNote)
   }
 
-  private var currentSession: HeldSession { (model, scenario, overwritableFiles, journal) }
+  var currentSession: HeldSession { (model, scenario, overwritableFiles, journal) }
 
   private mutating func takeFiles(of session: HeldSession) {
     scenario = session.scenario
@@ -142,7 +154,7 @@ extension EventLoop {
     }
   }
 
-  private mutating func replaceSession(with run: SessionFile.LoadedRun) -> String {
+  mutating func replaceSession(with run: SessionFile.LoadedRun) -> String {
     let autosaveNote = closeJournal()
     startSession(run, from: nil)
     overwritableFiles = OverwritableFiles()
@@ -165,12 +177,12 @@ extension EventLoop {
 
   /// Replaces the current session with the contents of a file.
   ///
-  /// Returns a note on whether the previous session was autosaved, and a report on replaying the
+  /// Returns a note on whether the previous session was autosaved, and the contents of the
   /// file. If the file cannot be loaded, the method shows an error, keeps the current session and
   /// returns nil.
   private mutating func replaceSession(
     _ path: String, toLine line: Int?, by read: SessionReadFunction
-  ) -> (autosaveNote: String, report: ReplayReport)? {
+  ) -> (autosaveNote: String, run: SessionFile.LoadedRun)? {
     let resolvedPath = resolveRenamedDemoPath(SessionFile.absolutePath(of: path))
     let sourcePath = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
     do throws(FileError) {
@@ -185,7 +197,7 @@ extension EventLoop {
       // saved session (not a scenario) that has no comments and was replayed exactly and in full.
       overwritableFiles =
         loadedRun.isSafeToOverwrite && line == nil ? overwritableFilesIfSafe : OverwritableFiles()
-      return (autosaveNote, loadedRun.report)
+      return (autosaveNote, loadedRun)
     } catch {
       model.showFileError(error.message)
       return nil

@@ -92,7 +92,9 @@ struct EventLoop {
   /// Lists the demos, without reading them.
   mutating func loadDemoList() {
     model.scenarioLibrary.demos = findDemos(beside: launchFile)
-    model.openFilePath = launchFile.map { demoPath(of: $0, among: model.scenarioLibrary.demos) }
+    model.openFilePath = (launchFile ?? pathOfShownEntry).map {
+      demoPath(of: $0, among: model.scenarioLibrary.demos)
+    }
   }
 
   /// Reads input, updates the model, autosaves and draws until the user quits.
@@ -196,6 +198,8 @@ struct EventLoop {
       }
     case .open(let path):
       loadWithProgress(path, on: &console) { eventLoop, read in eventLoop.open(path, by: read) }
+    case .openPart(let place): openPart(at: place)
+    case .reload: reload()
     case .startCluster(let configuration): startCluster(configuration)
     case .askInNewSession(let session): ask(in: session)
     case .startOver: startOver()

@@ -1,5 +1,6 @@
 internal import Language
 internal import RunExport
+internal import Scenarios
 internal import Screens
 
 /// Benchmarks for playing a lesson and exporting it as a web page.
@@ -37,6 +38,9 @@ extension Bench {
         "\(name)-lost-checkpoints", Self.seconds(since: start) * 1_000, "ms",
         extraFields: "\"bytes\":\(page.utf8.count)")
     }
+    for copies in [1, 10] where begins("\(name)-lecture-\(copies)x") {
+      try measureLecture("\(name)-lecture-\(copies)x", copies: copies)
+    }
     let runs: [(name: String, settings: String, steps: Int)] = [
       ("1000", "n=4", 1_000), ("10000", "n=4", 10_000), ("vr", "protocol=vr", 1_000),
       ("n7", "n=7", 1_000),
@@ -51,6 +55,20 @@ extension Bench {
         "\(name)-\(run.name)", measurement.milliseconds, "ms",
         extraFields: "\"steps\":\(measurement.stepCount),\"bytes\":\(measurement.byteCount)")
     }
+  }
+
+  /// Reads a lecture that repeats the built-in one, and exports it as a web page.
+  private func measureLecture(_ name: String, copies: Int) throws {
+    let start: ContinuousClock.Instant = ContinuousClock.now
+    let text: String = String(repeating: "part pbft-in-50-minutes\n", count: copies)
+    let lecture: Lecture = try LectureReader.onDisk.read(
+      LectureReader.File(path: name, source: .builtIn(name: name), text: text))
+    let readingMilliseconds: Int = Int(Self.seconds(since: start) * 1_000)
+    let page: String = try LectureExporter(lecture, options: ExportOptions()).webPage { _ in true }
+      .text
+    Self.print(
+      name, Self.seconds(since: start) * 1_000, "ms",
+      extraFields: "\"readingMs\":\(readingMilliseconds),\"bytes\":\(page.utf8.count)")
   }
 
   /// Plays and exports a scenario three times, and returns the measurement with the median time.

@@ -48,7 +48,7 @@ struct BuiltInScenario {
   }
 
   /// Looks up a lesson by a number such as `6`, or an exercise by a name such as `exercises/2`.
-  fileprivate init?(numbered name: String) {
+  init?(numbered name: String) {
     let folder: String = "\(DemoFile.Kind.exercise.folder)/"
     let isExercise: Bool = name.hasPrefix(folder)
     let digits: Substring = name.dropFirst(isExercise ? folder.count : 0)
@@ -65,7 +65,8 @@ struct BuiltInScenario {
     self.text = text
     qualifiedName = String(relativePath.dropLast(scenarioExtension.count))
     kind =
-      [DemoFile.Kind.exercise, .rule].first { relativePath.hasPrefix($0.folder + "/") } ?? .lesson
+      [DemoFile.Kind.exercise, .rule, .lecture].first { relativePath.hasPrefix($0.folder + "/") }
+      ?? .lesson
     name = kind == .lesson ? qualifiedName : String(qualifiedName.dropFirst(kind.folder.count + 1))
   }
 }

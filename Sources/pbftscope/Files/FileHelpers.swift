@@ -8,6 +8,11 @@ struct FileError: Error {
   let message: String
 
   init(_ message: String) { self.message = message }
+
+  static func unexpectedLecture(_ path: String) -> FileError {
+    FileError(
+      "\(path): this is a lecture; expected one scenario, such as the file of one of its parts")
+  }
 }
 
 /// Reads the text of a file or, if there is no such file, of the built-in scenario with that name.
@@ -41,19 +46,31 @@ func makeFolder(_ path: String) throws {
 ///
 /// If `file` is given, the text comes from `file`, and `path` just labels errors and warnings.
 func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenario {
+  try parseScenario(readTextOrExit(path, from: file), of: path)
+}
+
+func readTextOrExit(_ path: String, from file: InputFile? = nil) throws -> String {
   do {
     let contents: DecodedText = try file?.text() ?? readText(path)
     if let warning = contents.encodingWarning {
       StandardStreams.writeWarnings([warning], about: path)
     }
-    let scenario: Scenario = try Scenario(reading: contents.text)
+    return contents.text
+  } catch let fileError as FileError {
+    throw fail(fileError.message)
+  }
+}
+
+/// Parses a scenario or a session, and never follows a lecture to its parts.
+func parseScenario(_ text: String, of path: String) throws -> Scenario {
+  if LectureFile.isLecture(text) { throw fail(FileError.unexpectedLecture(path).message) }
+  do throws(LanguageError) {
+    let scenario: Scenario = try Scenario(reading: text)
     if let ignoredLine = scenario.session?.ignoredLastLine {
       StandardStreams.writeMessage("pbftscope: \(path): \(ignoredLine.warning)")
     }
     return scenario
-  } catch let fileError as FileError {
-    throw fail(fileError.message)
-  } catch let error as LanguageError {
+  } catch {
     throw fail("\(path): \(error.description)")
   }
 }

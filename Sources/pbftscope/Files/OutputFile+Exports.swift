@@ -22,8 +22,21 @@ extension OutputFile {
     }
     guard status.st_size == 0 || isExport(readBytes(of: path, from: 0, count: 1_000) ?? []) else {
       throw FileError(
-        "\(path): this file exists and is not an export; choose another name, or remove it")
+        ExportFormat.isLecture(path: path)
+          ? "\(lastPathComponent(path)) exists, and an export replaces no lecture, scenario or session; choose another name, such as \(unusedName(like: path))"
+          : "\(path): this file exists and is not an export; choose another name, or remove it")
     }
+  }
+
+  private static func lastPathComponent(_ path: String) -> String {
+    URL(fileURLWithPath: path).lastPathComponent
+  }
+
+  private static func unusedName(like path: String) -> String {
+    let stem: Substring = path.dropLast(".pbft".count)
+    var number: Int = 2
+    while access("\(stem)-\(number).pbft", F_OK) == 0 { number += 1 }
+    return lastPathComponent("\(stem)-\(number).pbft")
   }
 
   /// Returns whether any of the file's first three lines, ignoring blank lines and comments, parses
@@ -33,6 +46,7 @@ extension OutputFile {
     let text: String = (try? DecodedText(bytes).text) ?? String(decoding: bytes, as: UTF8.self)
     // A configuration line such as `world n=4` parses only if a command follows it, so append the
     // command `step`.
+    if !isExport(bytes), LectureFile.isLecture(text) { return true }
     return !isExport(bytes)
       && TextLines(text).filter { !TextLines.isBlankOrComment($0) }.prefix(3).contains {
         (try? Scenario(reading: $0 + "\nstep")) != nil

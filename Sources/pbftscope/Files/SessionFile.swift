@@ -17,7 +17,20 @@ enum SessionFile {
     let session: Session?
     /// Whether the session can be saved back to its file without losing anything, such as comments.
     let isSafeToOverwrite: Bool
-    let report: ReplayReport
+    var report: ReplayReport
+    /// The lecture whose first part this is, with the path from which it can be read again.
+    var lecture: (value: Lecture, path: String)?
+    /// The lesson or file that holds the scenario, and no session.
+    var source: Lecture.Part.Source?
+
+    init(_ part: Lecture.Part, limit: Int) {
+      self.init(History(part.scenario.configuration, limit: limit), part.scenario)
+    }
+
+    /// The list of lessons and questions, if the file is a journal.
+    var journalledParts: JournalledPartList? {
+      session.flatMap { JournalledPartList($0) { BuiltInScenario(named: $0)?.text } }
+    }
 
     /// Creates a run from an initial history and an optional scenario, with no recorded user
     /// actions.
@@ -70,9 +83,21 @@ enum SessionFile {
     partialLoadCommand: (Int) -> String
   ) throws(FileError) -> LoadedRun {
     let contents: DecodedText = try readText(path)
+    if let lecture = try Lecture(contents.text, at: path) {
+      var run: LoadedRun = LoadedRun(lecture.parts[0], limit: limit)
+      run.lecture = (lecture, access(path, F_OK) == 0 ? absolutePath(of: path) : path)
+      run.report = run.report.adding(contents.encodingWarning)
+      return run
+    }
     var reader = SessionReader(contents.text, stepLimit: limit, upTo: line)
     do throws(SessionProblem) {
-      if try read(&reader) { return LoadedRun(reader.loadedSession, from: contents) }
+      if try read(&reader) {
+        var run: LoadedRun = LoadedRun(reader.loadedSession, from: contents)
+        if run.session == nil {
+          run.source = LectureReader.File(at: path, text: contents.text).source
+        }
+        return run
+      }
     } catch {
       throw fileError(path, error, partialLoadCommand)
     }
@@ -113,12 +138,32 @@ enum SessionFile {
 
   /// Returns the complete text of the session file.
   static func text(of model: Model, on scenario: Scenario) -> String {
-    SessionWriter.fileContents(
-      scenario, model.history, reached: model.reachedLessonStops, program: PBFTScope.version)
+    let screen: SavedScreen = model.savedScreen
+    return SessionWriter.fileContents(
+      scenario, model.history, reached: model.reachedLessonStops,
+      screen: screen == .initial ? nil : screen, program: PBFTScope.version)
   }
 }
 
 extension Model {
+  /// Lists the parts, the lesson or the questions of the file that this session has just opened.
+  mutating func listParts(of run: SessionFile.LoadedRun) {
+    if let lecture = run.lecture { return beginLecture(lecture.value, at: lecture.path) }
+    guard parts.entries.isEmpty, let journalled = run.journalledParts else {
+      return listSession(from: run.source)
+    }
+    adopt(journalled)
+    show(report: journalled.warnings)
+  }
+
+  mutating func restoreScreen(of run: SessionFile.LoadedRun) {
+    if let screen = run.session?.screen { restore(screen) }
+  }
+
+  var sessionContext: SessionContext {
+    SessionContext(screen: savedScreen, parts: parts, shownEntry: teachingAids.shownEntry)
+  }
+
   /// The lesson stops (points where the lesson waits) that the user has reached, in the form that a
   /// session file stores.
   var reachedLessonStops: [ReachedLessonStop] {

@@ -37,6 +37,8 @@ final class Journal {
   /// Whether the session held the user's own work when it was resumed.
   var hasEarlierWork: Bool = false
   private var mustBecomeNewest: Bool = false
+  /// The screen and the list with which a file was resumed, until the first change is written to it.
+  private var resumedContext: SessionContext?
   /// Whether data has been written but not yet synced to disk.
   private var needsSync = false
   private var lastSyncTime = ContinuousClock.now
@@ -64,6 +66,12 @@ final class Journal {
     writer = SessionWriter(
       continuing: session, model.history, reached: model.reachedLessonStops,
       program: PBFTScope.version)
+    writer.writtenContext.screen = session.screen ?? .initial
+    resumedContext = model.sessionContext
+    if session.hasPartList {
+      writer.writtenContext.parts = model.parts
+      writer.writtenContext.shownEntry = model.teachingAids.shownEntry
+    }
   }
 
   /// Makes this the session that `resume` opens, from the next call of `record` on.
@@ -78,6 +86,7 @@ final class Journal {
 
   private func startNewFile() {
     (file, pendingLines, writer) = (nil, [], SessionWriter())
+    writer.writtenContext.screen = .initial
     initialFileText = writer.fileHeader(scenario, program: PBFTScope.version)
   }
 
@@ -86,7 +95,17 @@ final class Journal {
 
   /// Returns the journal lines for everything that happened since the last call.
   private func takeNewLines(_ model: Model) -> [String] {
-    writer.lines(model.history, reached: model.reachedLessonStops)
+    var context: SessionContext = model.sessionContext
+    let lines: [String] = writer.lines(model.history, reached: model.reachedLessonStops)
+    if let resumedContext, lines.isEmpty, context.entries(since: resumedContext).isEmpty {
+      return []
+    }
+    resumedContext = nil
+    // Looking around is no reason to start a journal.
+    if file == nil, lines.isEmpty, !mustBecomeNewest {
+      context.screen = writer.writtenContext.screen
+    }
+    return lines + writer.lines(context)
   }
 
   private static func text(_ lines: [String]) -> String {

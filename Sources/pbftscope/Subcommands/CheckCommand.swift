@@ -11,7 +11,7 @@ internal import Teaching
 struct CheckCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
-    abstract: "Check lessons and exercises for errors before class.",
+    abstract: "Check lessons, lectures and exercises for errors.",
     discussion: """
       Each scenario is run to its end, first headless and then by pressing Space on a simulated screen. \
       Failed expectations, references to things that do not exist, and choices that do not fit the screen are \
@@ -28,7 +28,7 @@ struct CheckCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "Scenario files, or the names of demos.", completion: .scenario,
+    help: "Scenarios or lectures, or the names of demos.", completion: .scenario,
     transform: resolveScenarioPath)
   var files: [String]
 
@@ -42,39 +42,52 @@ struct CheckCommand: ParsableCommand {
     var output = LineWriter()
     var (problemCount, areAllFilesReadable) = (0, true)
     for file in files {
-      guard let scenario = try? readScenario(file) else {
+      guard let parts = try? PlayableFile(file).parts else {
         areAllFilesReadable = false
         continue
       }
-      var player: ScenarioPlayer = ScenarioPlayer(scenario)
-      var problems: [Problem] = Self.problems(playing: &player)
-      let onScreen: (problems: [LineWarning], warnings: [LineWarning]) =
-        problems.isEmpty && !scenario.lines.isEmpty
-        ? Self.dryRun(scenario, at: screenSize) : ([], [])
-      problems += onScreen.problems.map { Problem(line: $0.line, message: $0.text) }
-      for problem in problems {
-        output.write("\(file):\(problem.line):\(problem.column): \(problem.message)")
-        for reason in problem.reasons { output.write("  \(reason)") }
+      let counts: [(problems: Int, warnings: Int)] = parts.map {
+        Self.check($0, at: screenSize, &output)
       }
-      problemCount += problems.count
-      let warnings: [Problem] =
-        (player.warnings + onScreen.warnings).map { Problem(line: $0.line, message: $0.text) }
-        + Self.warnings(scenario)
-      for warning in warnings {
-        output.write("\(file):\(warning.line):\(warning.column): warning: \(warning.message)")
-      }
-      if problems.isEmpty {
-        let verdictText: String =
-          warnings.isEmpty
-          ? "no problems" : pluralised(warnings.count, "warning")
-        output.write(
-          "\(file): \(scenario.lessonStopCount) stops, \(scenario.questions.count) questions: \(verdictText)"
-        )
-      }
+      problemCount += counts.map(\.problems).reduce(0, +)
+      guard counts.allSatisfy({ $0.problems == 0 }) else { continue }
+      let warningCount: Int = counts.map(\.warnings).reduce(0, +)
+      let verdict: String = warningCount == 0 ? "no problems" : pluralised(warningCount, "warning")
+      output.write("\(file): \(Self.size(of: parts)): \(verdict)")
     }
     try output.finish()
     if !areAllFilesReadable { throw ExitCode(2) }
     if problemCount > 0 { throw ExitCode(1) }
+  }
+
+  private static func size(of parts: [Lecture.Part]) -> String {
+    let stopCount: Int = parts.map(\.scenario.lessonStopCount).reduce(0, +)
+    let questionCount: Int = parts.map(\.scenario.questions.count).reduce(0, +)
+    return (parts.count > 1 ? "\(parts.count) parts, " : "")
+      + "\(stopCount) stops, \(questionCount) questions"
+  }
+
+  /// Prints the problems and warnings of a lesson or of one part, and counts them.
+  private static func check(_ part: Lecture.Part, at size: Size, _ output: inout LineWriter) -> (
+    problems: Int, warnings: Int
+  ) {
+    let scenario: Scenario = part.scenario
+    var player: ScenarioPlayer = ScenarioPlayer(scenario)
+    var problems: [Problem] = Self.problems(playing: &player)
+    let onScreen: (problems: [LineWarning], warnings: [LineWarning]) =
+      problems.isEmpty && !scenario.lines.isEmpty ? dryRun(scenario, at: size) : ([], [])
+    problems += onScreen.problems.map { Problem(line: $0.line, message: $0.text) }
+    for problem in problems {
+      output.write("\(part.path):\(problem.line):\(problem.column): \(problem.message)")
+      for reason in problem.reasons { output.write("  \(reason)") }
+    }
+    let warnings: [Problem] =
+      (player.warnings + onScreen.warnings).map { Problem(line: $0.line, message: $0.text) }
+      + Self.warnings(scenario)
+    for warning in warnings {
+      output.write("\(part.path):\(warning.line):\(warning.column): warning: \(warning.message)")
+    }
+    return (problems.count, warnings.count)
   }
 
   struct Problem {

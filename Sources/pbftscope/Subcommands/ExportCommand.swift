@@ -18,10 +18,11 @@ struct ExportCommand: ParsableCommand {
     discussion: """
       The extension of the output picks the format:
         .svg    The space-time diagram as a vector figure
-        .html   One offline page that steps through the run
+        .html   One offline page that steps through the run or the lecture
         .mmd    A Mermaid sequence diagram (.md: the same in Markdown)
         .puml   A PlantUML sequence diagram
         .cast   A recording of the screen for asciinema
+        .pbft   A lecture of a session's lesson and questions
 
       If a command of the scenario is impossible, the run is exported without it and the exit code is 2.
 
@@ -32,7 +33,7 @@ struct ExportCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "A scenario file, the name or number of a demo, or a saved session.",
+    help: "A scenario or a lecture, the name or number of a demo, or a saved session.",
     completion: .scenario,
     transform: resolveScenarioPath)
   var file: String?
@@ -88,6 +89,9 @@ struct ExportCommand: ParsableCommand {
       )
     }
     let output: String? = output == "-" ? nil : output
+    if format == nil, let output, ExportFormat.isLecture(path: output) {
+      return try exportLecture(of: file, to: output, options)
+    }
     guard let format = format ?? output.flatMap(ExportFormat.init(path:)) else {
       throw fail(
         output.map { "--output \($0): \(ExportFormat.unknownExtensionHelp)" }
@@ -97,22 +101,41 @@ struct ExportCommand: ParsableCommand {
     let outputFile: OutputFile? = try output.map {
       try OutputFile(exportingTo: $0, sparing: [file])
     }
-    let model: Model = try loadModel(from: file, for: format)
+    let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file)
+    let model: Model = makeModel(loadedRun, of: file, for: format)
     if let request {
       do throws(LanguageError) {
         options.request = try ExportOptions.request(named: request, in: model.world.configuration)
       } catch { throw fail("--request \(request): \(error.message)") }
     }
-    var exporter: RunExporter = RunExporter(
-      model.history, lesson: model.lesson, name: defaultExportTitle(of: file), options: options)
-    exporter.shouldContinue = {
-      ProgressLine.report($0.description)
-      return true
+    let job: ExportJob = ExportJob(
+      model, as: format, name: defaultExportTitle(of: file), options: options)
+    if loadedRun.lecture != nil, !job.isOfList {
+      throw fail(
+        "\(file): a lecture is exported whole, as .html; for anything else, go to a part and use `:export`"
+      )
     }
+    try write(job, of: file, to: outputFile)
+    if model.lesson?.commandErrors.isEmpty == false { throw ExitCode(2) }
+  }
+
+  private func exportLecture(of file: String, to output: String, _ options: ExportOptions) throws {
+    try OutputFile.requireSafeToOverwrite(output)
+    let outputFile: OutputFile = try OutputFile(output, isSession: true)
+    let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file)
+    var model: Model = Model(history: loadedRun.history, lesson: loadedRun.lesson)
+    model.listParts(of: loadedRun)
+    try write(ExportJob(lectureOf: model, to: output, options: options), of: file, to: outputFile)
+  }
+
+  private func write(_ job: ExportJob, of file: String, to outputFile: OutputFile?) throws {
     let result: RunExporter.Output
-    do throws(ExportError) { result = try exporter.export(as: format) } catch {
-      throw fail("\(file): \(error)")
-    }
+    do {
+      result = try job.run {
+        ProgressLine.report($0)
+        return true
+      }
+    } catch { throw fail("\(file): \(error)") }
     if let outputFile {
       outputFile.write(result.text)
       try outputFile.finishAndReport()
@@ -121,8 +144,8 @@ struct ExportCommand: ParsableCommand {
     }
     if let warning = result.warning {
       StandardStreams.writeMessage("pbftscope: \(file): \(warning)")
+      if job.isOfList { throw ExitCode(2) }
     }
-    if model.lesson?.commandErrors.isEmpty == false { throw ExitCode(2) }
   }
 
   private func makeOptions() throws -> ExportOptions {
@@ -167,9 +190,14 @@ struct ExportCommand: ParsableCommand {
   }
 
   /// Returns the model to export, after restoring a saved session or playing a scenario.
-  private func loadModel(from file: String, for format: ExportFormat) throws -> Model {
-    let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file)
+  private func makeModel(
+    _ loadedRun: SessionFile.LoadedRun, of file: String, for format: ExportFormat
+  ) -> Model {
     var model: Model = Model(history: loadedRun.history, lesson: loadedRun.lesson)
+    if loadedRun.lecture != nil {
+      model.listParts(of: loadedRun)
+      return model
+    }
     model.workQueue.reportStep = ProgressLine.report(step:)
     var errors: [String] = loadedRun.session == nil ? model.playWholeLesson() : []
     errors = (errors + (model.lesson?.commandErrors ?? [])).uniqued()

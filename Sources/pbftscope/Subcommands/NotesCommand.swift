@@ -13,27 +13,24 @@ struct NotesCommand: ParsableCommand {
     commandName: "notes",
     abstract: "Show a lesson's speaker notes in a second terminal.",
     discussion: """
-      The notes follow a lesson that is open in another terminal, by reading its autosaved journal. They \
+      The notes follow a lesson or lecture that is open in another terminal, by reading its autosaved journal. They \
       include the right answers and the next stop, and the class does not see them. Press Ctrl-C to quit.
       """)
 
   @Argument(
-    help: "A journal from `resume --list`. Default: the newest.", completion: .file())
+    help: "A lecture, or a journal from `resume --list`. Default: the newest journal.",
+    completion: .file())
   var session: String?
 
   @Flag(help: "Print the current notes and exit.")
   var once = false
 
   func run() throws {
-    guard let path = session ?? StateFolder()?.journals.first?.path else {
-      throw fail(
-        "no lesson is open; open one in another terminal, for example with pbftscope 1-normal-case")
-    }
     let start = ContinuousClock.now
     var shownText = ""
     let redrawsInPlace = isatty(STDOUT_FILENO) == 1 && !once
     while true {
-      let notes = try Self.notes(path)
+      let notes = try currentNotes()
       if notes.text != shownText {
         shownText = notes.text
         if !redrawsInPlace { try LineWriter.print(text: shownText, wrapsOnTerminal: true) }
@@ -56,20 +53,37 @@ struct NotesCommand: ParsableCommand {
     }
   }
 
-  /// Returns the current speaker notes of the session at `path`, and the lesson's planned duration.
+  /// Returns the current speaker notes, and the planned duration.
   ///
-  /// If the session has no lesson, the text says so.
-  private static func notes(_ path: String) throws -> (text: String, minutes: Int?) {
-    let loadedSession = try SessionFile.loadOrExit(path)
-    guard let lesson = loadedSession.lesson else { return ("no lesson is open in \(path)", nil) }
-    let lessonStopIndex = lesson.latestStopIndex(in: loadedSession.history)
+  /// Each part of a lecture has a journal of its own, so the newest one is looked up each time.
+  private func currentNotes() throws -> (text: String, minutes: Int?) {
+    let newest: String? = StateFolder()?.journals.first?.path
+    guard let path = session ?? newest else {
+      throw fail(
+        "no lesson is open; open one in another terminal, for example with pbftscope 1-normal-case")
+    }
+    var run: SessionFile.LoadedRun = try SessionFile.loadOrExit(path)
+    let lecture: (value: Lecture, path: String)? = run.lecture
+    if let lecture, let newest,
+      let journal = try? SessionFile.load(
+        newest, limit: History.defaultLimit, toLine: nil, partialLoadCommand: String.init),
+      journal.journalledParts?.list.lecturePath == lecture.path
+    {
+      run = journal
+    }
+    guard let lesson = run.lesson else { return ("no lesson is open in \(path)", nil) }
+    var model: Model = Model(history: run.history, lesson: lesson)
+    model.listParts(of: run)
+    var scenario: Scenario = run.scenario
+    scenario.session = nil
+    scenario.title = model.partHeading ?? scenario.title
+    let savedStop: Int? = run.session?.screen?.details[.stop].flatMap { $0 > 0 ? $0 - 1 : nil }
     do throws(LanguageError) {
-      var scenario = loadedSession.scenario
-      scenario.session = nil
-      return (
-        SpeakerNotes(try LessonOutline(scenario), at: lessonStopIndex).text,
-        scenario.metadata.minutes
-      )
+      var notes = SpeakerNotes(
+        try LessonOutline(scenario), at: savedStop ?? lesson.latestStopIndex(in: run.history))
+      guard let id = model.playingPartID else { return (notes.text, scenario.metadata.minutes) }
+      notes.nextPart = model.parts.neighbour(1, of: id)?.part.title
+      return (notes.text, lecture?.value.metadata.minutes)
     } catch {
       throw fail("\(path): \(error)")
     }
@@ -83,6 +97,8 @@ struct SpeakerNotes {
   /// The zero-based index of the latest point at which the lesson stopped to wait; nil if it has
   /// not stopped yet.
   let lessonStopIndex: Int?
+  /// The title of the part that follows in a lecture.
+  var nextPart: String?
 
   init(_ outline: LessonOutline, at lessonStopIndex: Int?) {
     (self.outline, self.lessonStopIndex) = (outline, lessonStopIndex)
@@ -101,14 +117,14 @@ struct SpeakerNotes {
     if nextLessonStopIndex < lessonStopCount {
       lines += ["", "next:"] + describe(outline.lessonStops[nextLessonStopIndex]).map { "  \($0)" }
     } else {
-      lines += ["", "the lesson ends here"]
+      lines += ["", nextPart.map { "next part: \($0)" } ?? "the lesson ends here"]
     }
     return lines.joined(separator: "\n")
   }
 
   private func describe(_ stop: LessonOutline.LessonStop) -> [String] {
     var lines = stop.text.isEmpty ? [] : ["\"\(stop.text)\""]
-    lines += stop.notes.map { "* \($0)" }
+    lines += stop.notes.map { "* \($0)" } + stop.answerTexts
     if let question = stop.question {
       lines += question.listedChoices
       let solution = stop.solution ?? revealedSolution(to: question)

@@ -20,7 +20,7 @@ struct OpenCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "A scenario file, the name or number of a demo, or a saved session.",
+    help: "A scenario or a lecture, the name or number of a demo, or a saved session.",
     completion: .scenario, transform: resolveScenarioPath)
   var file: String?
 
@@ -73,6 +73,9 @@ struct OpenCommand: ParsableCommand {
     }
     var model = Model(
       history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
+    model.workQueue.runsWorkInSlices = !plain
+    model.listParts(of: loadedRun)
+    model.restoreScreen(of: loadedRun)
     let stateFolder = historyOptions.journal ? StateFolder() : nil
     // By default, show the introductory tour on the first start. Skip it if a file or `--plain` was
     // given, or if autosave is off.

@@ -18,7 +18,7 @@ struct OutlineCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "A scenario file, or the name of a lesson.", completion: .scenario,
+    help: "A scenario or a lecture, or the name of a lesson.", completion: .scenario,
     transform: resolveScenarioPath)
   var lesson: String?
 
@@ -34,9 +34,15 @@ struct OutlineCommand: ParsableCommand {
       }
       return Self.courseIndex.markdown
     }
-    let scenario = try readScenario(lesson)
+    let file: PlayableFile = try PlayableFile(lesson)
+    if case .lecture(let lecture) = file {
+      do throws(LectureError) {
+        let outline: LectureOutline = try LectureOutline(lecture)
+        return html ? outline.html : outline.markdown
+      } catch { throw fail(error.description) }
+    }
     do throws(LanguageError) {
-      let outline = try LessonOutline(scenario)
+      let outline = try LessonOutline(file.parts[0].scenario)
       return html ? outline.html : outline.markdown
     } catch { throw fail("\(lesson): \(error)") }
   }

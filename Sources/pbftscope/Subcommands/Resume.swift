@@ -81,6 +81,9 @@ struct Resume: ParsableCommand {
     var model = Model(
       history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
     model.showNotice("resumed the last session; you can quit with q and resume it again")
+    model.workQueue.runsWorkInSlices = !plain
+    model.listParts(of: loadedRun)
+    model.restoreScreen(of: loadedRun)
     folder.prune()
     let journal: Journal
     if recoveredSession.isAppendable {

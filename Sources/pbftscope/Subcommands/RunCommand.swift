@@ -21,7 +21,7 @@ struct Run: ParsableCommand {
       """)
 
   @Argument(
-    help: "Scenario files, or the names of demos.", completion: .scenario,
+    help: "Scenarios or lectures, or the names of demos.", completion: .scenario,
     transform: resolveScenarioPath)
   var files: [String]
 
@@ -62,19 +62,30 @@ struct Run: ParsableCommand {
       throw fail("--trace-protocol: no trace is being written; add --trace FILE")
     }
     var worstExitCode = ExitCode.success
-    for file in files {
-      do { try play(file, limit) } catch let code as ExitCode {
+    func attempt(_ body: () throws -> Void) throws {
+      do { try body() } catch let code as ExitCode {
         if code.rawValue > worstExitCode.rawValue { worstExitCode = code }
       }
+    }
+    for file in files {
+      var parts: [Lecture.Part] = []
+      try attempt { parts = try PlayableFile(file).parts }
+      guard trace == nil || parts.count <= 1 else {
+        throw fail(
+          "--trace: a trace covers one scenario, and \(file) has \(parts.count) parts; name one of them"
+        )
+      }
+      for part in parts { try attempt { try play(part, of: file, limit) } }
     }
     if worstExitCode != .success { throw worstExitCode }
   }
 
-  private func play(_ file: String, _ limit: Int) throws {
-    var scenario = try readScenario(file)
+  private func play(_ part: Lecture.Part, of givenFile: String, _ limit: Int) throws {
+    let file: String = part.path
+    var scenario: Scenario = part.scenario
     try scenario.configuration.disableRules(without)
     let tracedProtocol: ReplicationProtocol = try protocolToTrace(in: scenario, file)
-    let traceFile = try trace.map { try OutputFile($0, sparing: [file]) }
+    let traceFile = try trace.map { try OutputFile($0, sparing: [file, givenFile]) }
     // If the trace goes to stdout, print all other output to stderr.
     var output = LineWriter(traceFile?.isStandardOutput == true ? STDERR_FILENO : STDOUT_FILENO)
     var player = ScenarioPlayer(
@@ -114,6 +125,9 @@ struct Run: ParsableCommand {
         while let traceEvent = replay.next() { traceFile.write(Trace.line(traceEvent) + "\n") }
       }
       try traceFile.finishAndReport()
+    }
+    for (_, outcome) in player.reachedOutcomes.sorted(by: { $0.key < $1.key }) where plain {
+      output.write("# Outcome: " + outcome.caption())
     }
     StandardStreams.writeWarnings(player.warnings, about: file)
     for skippedLine in player.skippedCommands {

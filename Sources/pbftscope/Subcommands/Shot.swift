@@ -20,13 +20,16 @@ struct Shot: ParsableCommand {
       """)
 
   @Argument(
-    help: "A scenario file, the name or number of a demo, or a saved session.",
+    help: "A scenario or a lecture, the name or number of a demo, or a saved session.",
     completion: .scenario,
     transform: resolveScenarioPath)
   var file: String
 
   @Option(help: "The step to draw, or `end`.")
   var at: String?
+
+  @Option(help: "The part of a lecture, counting from 1. Default: the first.")
+  var part: Int?
 
   @Option(help: "Run the scenario to this stop, counting from 1.")
   var stop: Int?
@@ -144,8 +147,11 @@ struct Shot: ParsableCommand {
       glyphs: ascii ? .ascii : .unicode)
     model.scenarioLibrary.demos = findDemos(beside: file)
     model.openFilePath = demoPath(of: file, among: model.scenarioLibrary.demos)
+    model.listParts(of: loadedRun)
+    if let part { try open(part: part, of: loadedRun, in: &model) }
+    if stop == nil, at == nil { model.restoreScreen(of: loadedRun) }
     if let stop {
-      let stopCount = loadedRun.lesson?.stopCount ?? 0
+      let stopCount = model.lesson?.stopCount ?? 0
       guard (1...max(stopCount, 1)).contains(stop), stopCount > 0 else {
         let validStopsText =
           stopCount == 0 ? "no stops" : stopCount == 1 ? "one stop" : "stops 1 to \(stopCount)"
@@ -157,6 +163,20 @@ struct Shot: ParsableCommand {
     if let problem = model.playLesson(to: stop) { throw fail("\(file): \(problem)") }
     StandardStreams.writeWarnings(model.lesson?.warnings ?? [], about: file)
     return model
+  }
+
+  private func open(part number: Int, of loadedRun: SessionFile.LoadedRun, in model: inout Model)
+    throws
+  {
+    let entries: [PartList.Entry] = model.parts.entries
+    guard loadedRun.lecture != nil else { throw fail("--part \(number): \(file) is not a lecture") }
+    guard (1...entries.count).contains(number) else {
+      throw fail("--part \(number): \(file) has parts 1 to \(entries.count)")
+    }
+    var loop: EventLoop = EventLoop(
+      model, on: loadedRun.scenario, journal: nil, maxSteps: History.defaultLimit)
+    loop.openPart(at: PartList.Place(entries[number - 1].id, at: .start))
+    model = loop.model
   }
 
   private func seekToRequestedStep(_ model: inout Model) throws {

@@ -106,7 +106,7 @@ struct SessionReplay: Sendable {
 
   private mutating func beginReplayingLine(_ remainingSteps: inout Int) throws(Failure) {
     switch currentLine.entry {
-    case .checksum, .header: break
+    case .checksum, .header, .screen, .partList: break
     case .stateHash(let step, _):
       remainingSteps -= Self.stateHashCostInSteps
       try verifyHash(atSavedStep: step)

@@ -1,3 +1,5 @@
+internal import Scenarios
+
 /// The scenarios that can be opened, and the one that is open.
 package struct ScenarioLibrary: Sendable {
   /// The demo files; empty until the program has searched for them.
@@ -6,6 +8,7 @@ package struct ScenarioLibrary: Sendable {
   }
   /// The index of the lessons among `demos`.
   private(set) var lessonSearch: Lazy<CourseSearch> = Lazy { CourseSearch([]) }
+  var parts: PartList = PartList()
   package var solvedExercises: SolvedExercises = SolvedExercises()
   /// The path of the open file as it is shown to the user; nil for a new cluster.
   var openFilePath: String?

@@ -1,4 +1,4 @@
-internal import Scenarios
+package import Scenarios
 internal import Language
 package import Simulation
 
@@ -7,6 +7,8 @@ package struct TeachingAids: Sendable {
   @CopyOnWrite package internal(set) var lesson: Lesson?
   /// The page that is shown of a stop that is too long for its panel, from 0.
   var pageOfStop: Int = 0
+  /// The entry of the list that the lesson is.
+  package internal(set) var shownEntry: PartList.ShownEntry?
   /// The quiz in progress, if any.
   @CopyOnWrite var quizSession: QuizSession?
   /// The answer that is being played, if any.

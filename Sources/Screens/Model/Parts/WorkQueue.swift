@@ -1,3 +1,4 @@
+internal import Scenarios
 internal import Simulation
 
 /// The operations in progress that may take longer than one screen frame.

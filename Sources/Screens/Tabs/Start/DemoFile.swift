@@ -16,6 +16,8 @@ package struct DemoFile: Equatable, Sendable {
   ///
   /// The value is nil if the file is a saved session, or could not be read.
   package var lessonStopCount: Int? { lazyStopCount.value }
+  /// The number of parts, if the file is a lecture.
+  var partCount: Int? { lazyPartCount.value }
   package let kind: Kind
   /// The course topics that the scenario covers.
   package var topics: [CourseTopic] { heading.value.topics }
@@ -31,6 +33,7 @@ package struct DemoFile: Equatable, Sendable {
   private let heading: Lazy<ScenarioHeading>
   private let lazyGroup: Lazy<DemoGroup>
   private let lazyStopCount: Lazy<Int?>
+  private var lazyPartCount: Lazy<Int?> = Lazy { nil }
   private let prose: Lazy<Scenario?>
   private let lazyExercise: Lazy<ExerciseIdentity?>
 
@@ -43,6 +46,8 @@ package struct DemoFile: Equatable, Sendable {
     case exercise
     /// A scenario that demonstrates why a protocol rule is needed.
     case rule
+    /// A series of lessons and questions.
+    case lecture
 
     /// The subdirectory of the demos directory that holds scenarios of this kind.
     package var folder: String {
@@ -50,6 +55,7 @@ package struct DemoFile: Equatable, Sendable {
       case .lesson: ""
       case .exercise: "exercises"
       case .rule: "rules"
+      case .lecture: "lectures"
       }
     }
   }
@@ -75,6 +81,7 @@ package struct DemoFile: Equatable, Sendable {
       stopCount: Lazy { preview.value?.lessonStopCount },
       prose: Lazy { preview.value?.parseProse() },
       exercise: Lazy { text.value.flatMap { try? ExerciseIdentity(Scenario(reading: $0)) } })
+    lazyPartCount = Lazy { preview.value.flatMap { $0.partCount > 0 ? $0.partCount : nil } }
   }
 
   private init(

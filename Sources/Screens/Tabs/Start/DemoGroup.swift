@@ -5,15 +5,16 @@ package import PBFT
 ///
 /// The cases are in display order.
 package enum DemoGroup: Hashable, Sendable, CaseIterable {
+  case lectures
   case introduction
   /// Scenarios without a `topic` line, such as a user's own files.
   case other
   case topic(RuleDefinition.Topic)
 
   package static let allCases: [DemoGroup] =
-    [.introduction, .other] + RuleDefinition.Topic.allCases.map(topic)
+    [.lectures, .introduction, .other] + RuleDefinition.Topic.allCases.map(topic)
 
-  /// The lessons for one lecture: normal case, crash, slow link, equivocation and checkpoints.
+  /// The first lessons: normal case, crash, slow link, equivocation and checkpoints.
   private static let introductoryLessons: [String] = [
     "0-introduction", "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation",
     "9-checkpoints",
@@ -21,7 +22,8 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
 
   package var title: String {
     switch self {
-    case .introduction: "Start here: an introduction and five lessons for one lecture"
+    case .lectures: "A whole lecture: Space goes through it"
+    case .introduction: "Start here: an introduction and five lessons"
     case .other: "Scenarios without a topic"
     case .topic(.normalCase): "The normal case and clients"
     case .topic(.quorums): "Quorums and fault tolerance"
@@ -49,7 +51,9 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
   /// rule's topic. Other scenarios are grouped by their first topic, or go under `other` if they
   /// have none.
   init(name: String, kind: DemoFile.Kind, topics: @autoclosure () -> [CourseTopic]) {
-    if kind == .lesson, Self.introductoryLessons.contains(name) {
+    if kind == .lecture {
+      self = .lectures
+    } else if kind == .lesson, Self.introductoryLessons.contains(name) {
       self = .introduction
     } else if kind == .rule, let rule = Rule(name: name) {
       self = .topic(rule.definition.topic)

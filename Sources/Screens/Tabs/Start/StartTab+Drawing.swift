@@ -155,11 +155,15 @@ extension StartTabDrawing {
       ? [exerciseStatus(demo)]
       : isOpen
         ? [currentlyOpenLabel]
-        : demo.lessonStopCount.map { [Span(pluralised($0, "stop"), .muted)] }
-          ?? [Span("session", .muted)]
+        : [Span(length(of: demo), .muted)]
     let availableWidth = max(width - name.columns - statusLabel.columns - 2, 0)
     let title = demo.title.truncated(toColumns: availableWidth, ellipsis: text(glyphs.ellipsis))
     return [name, Span(title.leftAligned(availableWidth + 2))] + statusLabel
+  }
+
+  private func length(of demo: DemoFile) -> String {
+    if let count = demo.partCount { return pluralised(count, "part") }
+    return demo.lessonStopCount.map { pluralised($0, "stop") } ?? "session"
   }
 
   /// Returns an exercise's status: "to do", or the fewest commands with which it was solved.
@@ -179,6 +183,7 @@ extension StartTabDrawing {
     case .lesson: number.map { "Lesson \($0)" } ?? demo.name
     case .exercise: number.map { "Exercise \($0)" } ?? demo.name
     case .rule: "Rule demo"
+    case .lecture: "Lecture"
     }
   }
 

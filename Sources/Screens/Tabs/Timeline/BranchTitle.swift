@@ -13,9 +13,14 @@ extension SharedState {
       lesson?.reachedStops.filter { $0.branch == index }.map(\.step).max()
     }
     let stop: Int? = lastStop(on: index)
-    let question: String? = branch.questions.last {
+    let asked: [AskedQuestion] = branch.questions.filter {
       !$0.words.isEmpty && ($0.opensSession || $0.start >= stop ?? 0)
-    }.map { history.words(of: $0, addedOn: index).escapingControlCharacters }
+    }
+    // While an answer plays, the branch stands for that question and not for a later one.
+    let playedStep: Int? = index == history.branch ? teachingAids.answer?.stops[0].step : nil
+    let question: String? = asked.last { $0.followUpStart < max(playedStep ?? .max, 1) }.map {
+      history.words(of: $0, addedOn: index).escapingControlCharacters
+    }
     if let question, !question.isEmpty { return question }
     // A lesson that makes branches of its own refers to them by name.
     let continuesLesson: Bool =

@@ -112,7 +112,7 @@ extension ViewChangeTab {
     }
   }
 
-  fileprivate mutating func choose(_ item: ViewChangeItem?, in table: ViewChangeTable) {
+  mutating func choose(_ item: ViewChangeItem?, in table: ViewChangeTable) {
     (self.tableSelection, selectedItemViewNumber) = (item, table.view)
     movesOn = table.messages(from: table.members[0]).contains { $0.item == item && $0.isPending }
   }

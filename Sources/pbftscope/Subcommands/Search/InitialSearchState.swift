@@ -37,6 +37,7 @@ struct InitialSearchState {
       throw fail("--world: \(file) sets up its own cluster; edit its `world` line instead")
     }
     let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file)
+    if loadedRun.lecture != nil { throw fail(FileError.unexpectedLecture(file).message) }
     let history: History =
       loadedRun.session == nil ? try Self.play(loadedRun.scenario, of: file) : loadedRun.history
     StandardStreams.writeWarnings(loadedRun.report.lines, about: file)

@@ -1,28 +1,31 @@
-internal import Evidence
+package import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Simulation
+package import Simulation
 
 /// Finds an outcome, runs the history to it and looks for its causes, a slice at a time.
 ///
 /// It works on copies, so stopping it before it has reached the outcome changes nothing.
-struct OutcomeJob: Sendable {
-  enum Purpose: Sendable {
+package struct OutcomeJob: Sendable {
+  package enum Purpose: Sendable {
     case show
-    case playAnswer
+    /// With `continuesList`, the next listed part follows the answer.
+    case playAnswer(continuesList: Bool)
+    /// Plays the answer of a lesson's `outcome` or `play-answer` line, from this round.
+    case playLessonAnswer(stop: Int, AskedQuestion, round: Int)
     /// The outcome is only stated, as what happens instead of the event that a jump has not found.
     case explainFailedJump(CommandError)
   }
 
   /// A history without the commands that the outcome ignores.
-  struct Fork: Sendable {
+  package struct Fork: Sendable {
     /// The last step before those commands.
     let step: Int
-    let history: History
+    package let history: History
   }
 
-  indirect enum Result {
+  package indirect enum Result {
     case reached(Outcome, History)
     case explained(OutcomeCauses)
   }
@@ -38,13 +41,15 @@ struct OutcomeJob: Sendable {
   private static let stepsToRecord: Int = 128
   private static let stepsToReplay: Int = 600
 
-  let purpose: Purpose
+  package let purpose: Purpose
   /// A notice to show with the outcome.
-  let remark: String?
+  package let remark: String?
   @CopyOnWrite private var fork: Fork?
   private var stage: Stage
 
-  init(_ trial: OutcomeTrial, to purpose: Purpose, on fork: Fork? = nil, remark: String? = nil) {
+  package init(
+    _ trial: OutcomeTrial, to purpose: Purpose, on fork: Fork? = nil, remark: String? = nil
+  ) {
     self.purpose = purpose
     self.remark = remark
     stage = .finding(trial)
@@ -52,14 +57,14 @@ struct OutcomeJob: Sendable {
   }
 
   /// Looks only for the causes of an outcome that the history has reached.
-  init(explaining outcome: Outcome, in history: History) {
+  package init(explaining outcome: Outcome, in history: History) {
     purpose = .show
     remark = nil
     stage = .explaining(CauseSearch(for: outcome, in: history))
   }
 
   /// What the user waits for; nil once the outcome is on the screen, and keys work again.
-  var progressText: String? {
+  package var progressText: String? {
     switch stage {
     case .finding(let trial):
       "looking for the outcome: \(trial.time.roundedSecondsText) s simulated"
@@ -69,10 +74,10 @@ struct OutcomeJob: Sendable {
     }
   }
 
-  var isExplaining: Bool { if case .explaining = stage { true } else { false } }
+  package var isExplaining: Bool { if case .explaining = stage { true } else { false } }
 
   /// Does one slice of the work, and returns whatever there is to show.
-  mutating func advance(in history: History) throws(CommandError) -> Result? {
+  package mutating func advance(in history: History) throws(CommandError) -> Result? {
     switch stage {
     case .finding(var trial):
       if let outcome = trial.advance(events: Self.eventsToTry) {

@@ -1,0 +1,136 @@
+internal import Language
+internal import PBFT
+package import Simulation
+
+/// Turns the recorded words of a question, which are commands and lines of the menu, into a phrase.
+private struct QuestionFormatter {
+  private static let maxClauseCount: Int = 3
+
+  private let world: World
+  private let descriptions: [Command: Command]
+
+  /// `world` is the cluster before the question; `descriptions` replaces commands that number a message.
+  init(in world: World, descriptions: [Command: Command]) {
+    self.world = world
+    self.descriptions = descriptions
+  }
+
+  /// Returns a phrase that can follow "what if", such as "the primary R0 crashes".
+  func phrase(for words: String) -> String {
+    var clauses: [String] = []
+    var deliveries: [Command] = []
+    for piece in words.split(separator: "; ").map(String.init) {
+      guard let given = try? Command(parsing: piece, in: Vocabulary(world.configuration)) else {
+        clauses.append(Self.clause(forMenuLine: piece))
+        continue
+      }
+      let command: Command = descriptions[given] ?? given
+      if command.messageAction?.0 == .deliver {
+        deliveries.append(command)
+      } else if command.role != .neither || command.isWorkload {
+        clauses.append(clause(for: command))
+      }
+    }
+    if !deliveries.isEmpty { clauses.append(Self.clause(forDeliveries: deliveries)) }
+    clauses = clauses.uniqued()
+    if clauses.count > Self.maxClauseCount {
+      clauses = clauses.prefix(Self.maxClauseCount - 1) + ["more follows"]
+    }
+    guard let last = clauses.popLast() else { return "the cluster runs on" }
+    let earlier: String = clauses.joined(separator: ", ").replacing(", and ", with: ", ")
+    return clauses.isEmpty ? last : earlier + ", and " + last
+  }
+
+  /// Most lines of the menu are clauses; the others lack a subject.
+  private static func clause(forMenuLine line: String) -> String {
+    if line.wholeMatch(of: #/\d+ replicas/#) != nil { return "the cluster has " + line }
+    if let match = line.wholeMatch(of: #/n=(\d+)/#) { return "the cluster has \(match.1) replicas" }
+    if let settings = line.prefixMatch(of: #/[\w-]+=[^:]+/#) {
+      return "the cluster runs with " + settings.output
+    }
+    if line.hasPrefix("without ") { return "the cluster runs " + line }
+    let isImperative: Bool = line.starts(with: #/(lose|delay|hold|duplicate|repair) /#)
+    return isImperative ? "we " + line : line
+  }
+
+  private static func clause(forDeliveries commands: [Command]) -> String {
+    var patterns: [LinkPattern] = []
+    for case .described(let pattern)? in commands.map(\.reference) { patterns.append(pattern) }
+    let senders: [Principal] = patterns.compactMap(\.from)
+    guard senders.count == commands.count, let recipient = patterns[0].to,
+      let kind = patterns[0].filter.kind,
+      patterns.allSatisfy({ $0.to == recipient && $0.filter.kind == kind })
+    else { return "messages are delivered by hand" }
+    let messages: String = senders.count == 1 ? kind.rawValue : kind.pluralName
+    return "\(recipient) first gets the \(messages) of \(senders.names)"
+  }
+
+  private func clause(for command: Command) -> String {
+    let faults: FaultFormatter = FaultFormatter(formatter: world.formatter)
+    return switch command {
+    case .step, .run, .runUntil: "time passes"
+    case .ifAny(let inner), .among(_, let inner): clause(for: inner)
+    case .request(let client, _): "client \(client) sends a request"
+    case .load(let interval): interval == nil ? "the traffic stops" : "requests keep coming"
+    case .crash(let id): "\(name(id)) crashes"
+    case .restart(let id): "\(id) restarts"
+    case .restartEmpty(let id): "\(id) restarts with an empty disk"
+    case .corruptState(let id): "the state of \(name(id)) is corrupted"
+    case .silence(let id): "\(name(id)) sends nothing"
+    case .equivocate(let id, _): "\(name(id)) equivocates"
+    case .misbehave(let id, let fault): "\(name(id)) \(fault.kind.title(under: world.settings))"
+    case .twin(let id, _): "\(name(id)) runs as two copies"
+    case .forge: "a message is forged"
+    case .honest(let id): "\(id) follows the protocol again"
+    case .honestClient(let id): "client \(id) follows the protocol again"
+    case .fire(let node, .viewChange): "\(node) times out"
+    case .fire(let node, let timer): "the \(timer.keyword) timer of \(node) fires"
+    case .spreadTimers: "the timers are spread out"
+    case .timeout(let id, let time): "\(id) has a timeout of \(time.textInLargestUnit)"
+    case .rule(let rule, let isOn): "the rule \(rule.name) is \(isOn ? "enabled" : "disabled")"
+    case .advance(let id, let phase, let n):
+      "\(id?.description ?? "every replica") has \(phase.name) \(n.label)"
+    case .endView: "the view changes"
+    case .deliver, .each(.deliver, _): Self.clause(forDeliveries: [command])
+    case .drop, .each(.drop, _): messages(of: command) + " is lost"
+    case .duplicate: messages(of: command) + " arrives twice"
+    case .hold, .each(.hold, _): messages(of: command) + " is held back"
+    case .release, .each(.release, _): messages(of: command) + " is released"
+    case .alter: messages(of: command) + " is altered"
+    case .heal, .delay(_, .seconds(0)), .jitter(_, .seconds(0)), .lose(_, 0), .duplicateLink(_, 0):
+      "the links work again"
+    case .delay(_, let time): faults.clause(command) + " by " + time.textInLargestUnit
+    case .jitter: faults.clause(command) + " at random"
+    case .holdLink, .cut, .lose, .duplicateLink, .partition: faults.clause(command)
+    case .misbehaveClient: "client " + faults.clause(command)
+    }
+  }
+
+  private func name(_ id: ReplicaID) -> String {
+    id == world.currentPrimary ? "the \(world.formatter.terms.primary) \(id)" : "\(id)"
+  }
+
+  private func messages(of command: Command) -> String {
+    guard case .described(let pattern)? = command.reference else { return "one message" }
+    let quantity: String = if case .each = command { "every" } else { "one" }
+    let sender: String = pattern.from.map { " from \($0)" } ?? ""
+    let recipient: String = pattern.to.map { " to \($0)" } ?? ""
+    return "\(quantity) \(pattern.filter.kind?.rawValue ?? "message")\(sender)\(recipient)"
+  }
+}
+
+extension History {
+  /// Returns what a question of the current branch asks, as in "the primary R0 crashes"; empty if it has no words.
+  package func phrase(for question: AskedQuestion) -> String {
+    guard !question.words.isEmpty else { return "" }
+    var descriptions: [Command: Command] = [:]
+    for entry in recordedCommands(after: question.start, upTo: question.end) {
+      guard case .number? = entry.command.reference, question.words.contains(entry.command.text)
+      else { continue }
+      descriptions[entry.command] = entry.command.replacingIDsWithDescriptions(
+        in: world(at: entry.step - 1))
+    }
+    let words = QuestionFormatter(in: world(at: question.start), descriptions: descriptions)
+    return words.phrase(for: question.words).escapingControlCharacters
+  }
+}

@@ -1,0 +1,65 @@
+package import Language
+package import Scenarios
+internal import Screens
+internal import Simulation
+
+/// Exports all parts of a lecture as one web page.
+package struct LectureExporter: Sendable {
+  private let lecture: Lecture
+  private let options: ExportOptions
+
+  package init(_ lecture: Lecture, options: ExportOptions) {
+    self.lecture = lecture
+    self.options = options
+  }
+
+  /// Returns whether the options apply to every part, and select nothing within one run.
+  package static func accepts(_ options: ExportOptions) -> Bool {
+    var general: ExportOptions = ExportOptions()
+    general.format = options.format
+    general.axis = options.axis
+    general.includesBackgroundTraffic = options.includesBackgroundTraffic
+    return options == general
+  }
+
+  /// Leaves out a part that fails, and names it in the warning; `shouldContinue` returns false to cancel.
+  package func webPage(shouldContinue: @escaping @Sendable (String) -> Bool) throws(ExportError)
+    -> RunExporter.Output
+  {
+    var data: PageData = PageData()
+    var omissions: [String] = []
+    for (index, part) in lecture.parts.enumerated() {
+      let progress: String = "exporting: part \(index + 1) of \(lecture.parts.count)"
+      do throws(ExportError) {
+        try add(part, to: &data) { shouldContinue(progress) }
+      } catch {
+        guard shouldContinue(progress) else { throw error }
+        omissions.append("part \(index + 1), \(quoted(part.title)), is left out: \(error)")
+      }
+    }
+    let count: Int = lecture.parts.count - omissions.count
+    guard count > 0 else { throw ExportError(omissions.first ?? "the list has no parts") }
+    return RunExporter.Output(
+      text: data.page(titled: lecture.title), summary: pluralised(count, "part"),
+      warning: omissions.isEmpty ? nil : omissions.joined(separator: "; "))
+  }
+
+  private func add(
+    _ part: Lecture.Part, to data: inout PageData, while isWanted: @escaping @Sendable () -> Bool
+  )
+    throws(ExportError)
+  {
+    var model: Model = Model(
+      history: History(part.scenario.configuration), lesson: Lesson(part.scenario))
+    model.workQueue.isInterruptRequested = { !isWanted() }
+    model.go(to: .end)
+    if let notice = model.notice, notice.isError { throw ExportError(notice.text) }
+    var exporter = RunExporter(
+      model.history, lesson: model.lesson, name: part.title, options: options)
+    exporter.shouldContinue = { _ in isWanted() }
+    exporter = try exporter.answeringQuestions()
+    let plan = try ExportPlan(
+      following: exporter.stopPositions, in: exporter.model.history, options)
+    try exporter.add(plan, to: &data)
+  }
+}

@@ -1,0 +1,99 @@
+internal import Cells
+internal import Language
+internal import Scenarios
+
+/// The table of contents, in which the parts are played, renamed, moved and deleted.
+struct PartsWindow: ListWindow {
+  private static let numberWidth: Int = 4
+  private static let minimumWidth: Int = 72
+
+  var selectedItemIndex: Int
+  /// The title while it is being edited.
+  private var editor: LineEditor?
+  /// Whether the old title is still selected, so that typing replaces it.
+  private var replacesTitle: Bool = false
+
+  init(selecting number: Int, in parts: PartList) {
+    selectedItemIndex = max(min(number, parts.entries.count) - 1, 0)
+  }
+
+  var receivesRawKeys: Bool { editor != nil }
+
+  func listContent(in scene: Scene) -> ListContent {
+    let entries: [PartList.Entry] = scene.parts.entries
+    let width: Int = max(min(scene.display.size.columns - 4, 100) - Self.numberWidth - 2, 8)
+    let lines: [ListContent.Line] = entries.enumerated().map { index, entry in
+      let title: String = entry.part.title.onOneLine.truncated(
+        toColumns: width, ellipsis: String(scene.glyphs.ellipsis))
+      let style: Style = entry.id == scene.teachingAids.shownEntry?.id ? .plain.bold : .plain
+      let number: Span = Span("\(index + 1)".leftAligned(Self.numberWidth), .label)
+      return ListContent.Line(spans: [number, Span(title, style)], itemIndex: index)
+    }
+    return ListContent(
+      title: scene.parts.lectureTitle?.onOneLine ?? "Lessons and questions", lines: lines,
+      selectedIndex: selectedItemIndex,
+      detail: [detail(in: scene, width: min(width, Self.minimumWidth - 8))],
+      keyHints: editor == nil
+        ? "Enter: play  r: rename  < >: move  x: delete  U: undo  Esc: close"
+        : "Enter: rename  Esc: cancel",
+      maxDetailRows: 1, minimumWidth: Self.minimumWidth)
+  }
+
+  private func detail(in scene: Scene, width: Int) -> [Span] {
+    guard let editor else {
+      return [
+        Span(":export NAME.pbft", Style(.key)), Span(" keeps this list as a lecture.", .label),
+      ]
+    }
+    let style: Style = replacesTitle ? Style(.plain, .reverse) : .plain
+    return [Span("Title ", .label)] + editor.spans(columns: width, scene.glyphs, style: style)
+  }
+
+  mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
+    guard editor == nil else {
+      editTitle(with: key, &context)
+      return true
+    }
+    let entries: [PartList.Entry] = context.scene.parts.entries
+    let number: Int = selectedItemIndex + 1
+    switch key {
+    case .enter: context.request(.parts(.play(number)))
+    case .character("x"), .delete: context.request(.parts(.delete(number)))
+    case .character("U"): context.request(.parts(.undo))
+    case .character("<"), .character(">"):
+      let distance: Int = key == .character("<") ? -1 : 1
+      let index: Int = context.movedIndex(
+        selectedItemIndex, by: distance, of: entries.count, "part")
+      if index != selectedItemIndex { context.request(.parts(.move(number, to: index + 1))) }
+    case .character("r"):
+      editor = entries.isEmpty ? nil : LineEditor(entries[selectedItemIndex].part.title.onOneLine)
+      replacesTitle = true
+    default: return moveSelection(key, among: entries.count, &context)
+    }
+    return true
+  }
+
+  mutating func click(line: Int, _ context: inout ActionContext) {
+    if line == selectedItemIndex || editor != nil {
+      _ = handle(.enter, &context)
+    } else {
+      selectedItemIndex = line
+    }
+  }
+
+  private mutating func editTitle(with key: Key, _ context: inout ActionContext) {
+    defer { replacesTitle = false }
+    switch key {
+    case .escape: editor = nil
+    case .enter: context.request(.parts(.rename(selectedItemIndex + 1, editor?.text ?? "")))
+    case .character(let character):
+      if replacesTitle { editor = LineEditor() }
+      let length: Int = (editor?.text.utf8.count ?? 0) + character.utf8.count
+      guard length <= Scenario.maxTextLength else {
+        return context.showError("a title cannot be longer")
+      }
+      editor?.insert(character)
+    default: _ = editor?.edit(with: key)
+    }
+  }
+}

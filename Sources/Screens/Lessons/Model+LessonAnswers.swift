@@ -1,0 +1,124 @@
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Scenarios
+internal import Simulation
+
+extension Lesson {
+  /// Returns the index of a stop's line, if that is `outcome` or `play-answer`.
+  func answerLineIndex(ofStop stop: Int) -> Int? {
+    lineIndex(ofStop: stop).flatMap { scenario.lines[$0].statement.isAnswer ? $0 : nil }
+  }
+
+  /// Returns the answer that the lesson is in, also during a digression, unless the user has gone back before it.
+  func currentAnswer(in history: History) -> PlayedAnswer? {
+    answer.flatMap { $0.stops[0].step <= history.step ? $0 : nil }
+  }
+
+  /// Returns whether the latest stop plays an answer that has not reached its outcome.
+  func hasRoundsLeft(in history: History) -> Bool {
+    if let answer = currentAnswer(in: history) { return !answer.isAtEnd }
+    return latestStopIndex(in: history).flatMap(answerLineIndex) != nil
+  }
+
+  func place(in history: History) -> LessonPlace {
+    LessonPlace(
+      stopsReached: latestStopIndex(in: history).map { $0 + 1 } ?? 0,
+      round: currentAnswer(in: history)?.index ?? 0)
+  }
+}
+
+/// Plays a lesson's `outcome` and `play-answer` lines.
+///
+/// Such a line is one stop of the lesson, at the step of the question. Its rounds are those of any
+/// other answer.
+extension Model {
+  /// Starts the answer of the stop at the current step; returns false if that stop has none.
+  @discardableResult
+  mutating func beginLessonAnswer(atStop stop: Int, from round: Int) -> Bool {
+    guard let question = question(ofStop: stop) else { return false }
+    do throws(CommandError) {
+      workQueue.outcome = try history.outcomeJob(
+        answering: question, to: .playLessonAnswer(stop: stop, question, round: round))
+      startJob()
+    } catch { showError(error.description) }
+    return true
+  }
+
+  /// Goes from the lesson's furthest stop to its outcome, if it has one; the next lines start there.
+  mutating func skipLessonAnswer() {
+    guard let stop = lesson?.reachedStops.indices.last, let question = question(ofStop: stop) else {
+      return
+    }
+    do throws(CommandError) {
+      try history.runToOutcome(of: question)
+    } catch { showError(error.description) }
+  }
+
+  private func question(ofStop stop: Int) -> AskedQuestion? {
+    guard let lesson, let line = lesson.answerLineIndex(ofStop: stop) else { return nil }
+    // A lesson goes on after a line with an error, so its steps may differ from those of the file.
+    let written: AskedQuestion? = try? lesson.scenario.whatIf(answeredAt: line)
+    if let written, written.end == history.step { return written }
+    return AskedQuestion("", after: history.step, upTo: history.step, at: replica)
+  }
+
+  mutating func playLessonAnswer(to question: AskedQuestion, atStop stop: Int, from round: Int) {
+    guard let lesson, let shownOutcome, let line = lesson.answerLineIndex(ofStop: stop) else {
+      return
+    }
+    let playsRounds: Bool =
+      lesson.scenario.lines[line].statement == .lesson(.outcome(playsRounds: true))
+    let previousStep: Int = lesson.reachedStops[..<stop].last?.step ?? 0
+    let start: Int =
+      playsRounds
+      ? min(max(history.firstPause(in: question), previousStep), question.end) : question.end
+    var answer: PlayedAnswer = PlayedAnswer(shownOutcome, from: start, in: self)
+    answer.lessonStop = stop
+    if !playsRounds { answer.stops.removeSubrange(1..<answer.stops.count - 1) }
+    var opening: String = lesson.narrations[stop]
+    if opening.isEmpty, playsRounds {
+      opening =
+        question.words.isEmpty
+        ? "What happens next?" : history.phrase(for: question).sentenceCased + "."
+    }
+    answer.stops[0] = ShownRound(
+      step: start, sentences: [opening], newView: answer.stops[0].newView, isNarration: true)
+    if opening.isEmpty { answer.stops.removeFirst() }
+    for remark in lesson.scenario.remarks(onAnswerAt: line) {
+      answer.insert(remark.text, when: remark.condition, in: history)
+    }
+    self.lesson?.answer = answer
+    play(answer, from: round)
+  }
+
+  /// Returns to the lesson's answer, at this round or else at its outcome.
+  mutating func resumeLessonAnswer(at round: Int) {
+    guard let answer = lesson?.answer, let stop = answer.lessonStop else { return }
+    guard let branch = history.branches.firstIndex(where: { $0.id == answer.branchID }) else {
+      return revisitStop(stop, round: round)
+    }
+    history.go(to: branch, step: answer.stops[answer.index].step)
+    play(answer, from: round)
+  }
+
+  mutating func leaveLessonAnswer() {
+    guard lesson?.answer != nil else { return }
+    lesson?.answer = nil
+    playback.shownRound = nil
+    shownOutcome = nil
+    leaveAnswer()
+  }
+}
+
+extension PlayedAnswer {
+  /// Adds a stop after the first round that meets a condition, and at the latest before the outcome.
+  fileprivate mutating func insert(_ text: String, when condition: Condition, in history: History) {
+    var step: Int? = stops.first { history.world(at: $0.step).holds(condition) }?.step
+    // A note from after the outcome is not lost.
+    if step == nil, case .time = condition { step = history.step }
+    guard let step else { return }
+    let index: Int = stops.firstIndex { $0.step > step } ?? stops.count - 1
+    stops.insert(ShownRound(step: step, sentences: [text], isNarration: true), at: index)
+  }
+}

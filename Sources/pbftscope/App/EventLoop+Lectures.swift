@@ -1,0 +1,51 @@
+internal import Language
+internal import Scenarios
+internal import Screens
+
+/// Opens the parts of the list, and reads a lecture or a lesson again.
+extension EventLoop {
+  /// The lecture or lesson that the session's entry was read from.
+  var pathOfShownEntry: String? {
+    guard let id = model.teachingAids.shownEntry?.id, let entry = model.parts[id: id] else {
+      return nil
+    }
+    if entry.isFromLecture { return model.parts.lecturePath }
+    return switch entry.part.source {
+    case .builtIn(let name): BuiltInScenario(named: name)?.path
+    case .file(let path): path
+    case nil: nil
+    }
+  }
+
+  /// Starts a session for a part, and keeps the user's own session to return to.
+  mutating func openPart(at place: PartList.Place) {
+    guard let entry = model.parts[id: place.id] else { return }
+    let isInLecture: Bool = model.parts.lecturePath != nil
+    var sessions: [HeldSession] = isInLecture ? [] : earlierSessions
+    let leavesOwnSession: Bool = model.playingPartID == nil && place != model.parts.bookmark
+    if leavesOwnSession { sessions = earlierSessions + [currentSession] }
+    let autosaveNote: String = replaceSession(
+      with: SessionFile.LoadedRun(entry.part, limit: maxSteps))
+    earlierSessions = sessions.suffix(Self.maxEarlierSessions)
+    model.enterPart(at: place, hasEarlierSession: !sessions.isEmpty)
+    model.openFilePath = pathOfShownEntry.map {
+      demoPath(of: $0, among: model.scenarioLibrary.demos)
+    }
+    if !model.scenarioLibrary.isAutosaved, !autosaveNote.isEmpty {
+      model.showFileError("opened the part" + autosaveNote)
+    }
+  }
+
+  /// If the file has an error, the session stays as it is.
+  mutating func reload() {
+    let earlier: PartList = model.parts
+    let shownID: Int? = model.teachingAids.shownEntry?.id
+    let place: LessonPlace = model.lessonPlace
+    guard let path = model.openFilePath, let run = open(path), run.session == nil else { return }
+    if run.lecture != nil, let shownID {
+      openPart(at: PartList.Place(model.parts.counterpart(of: shownID, in: earlier).id, at: place))
+    } else {
+      model.go(to: place)
+    }
+  }
+}
