@@ -40,10 +40,16 @@ struct HeadlessProgram {
     return effect
   }
 
-  /// Types one key for each character, with a line feed for Enter, ␛ for Esc and ® for Ctrl-R.
+  /// A line feed is Enter, ␛ is Esc, ® is Ctrl-R and ⌫ is Backspace.
+  static func key(for character: Character) -> Key {
+    let named: [Character: Key] = [
+      "\n": .enter, "␛": .escape, "®": .control("r"), "⌫": .backspace, "↓": .down,
+    ]
+    return named[character] ?? .character(character)
+  }
+
   mutating func type(_ keys: String) {
-    let named: [Character: Key] = ["\n": .enter, "␛": .escape, "®": .control("r")]
-    for character in keys { press(named[character] ?? .character(character)) }
+    for character in keys { press(Self.key(for: character)) }
   }
 
   mutating func tick(_ count: Int) {

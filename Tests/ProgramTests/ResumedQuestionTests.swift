@@ -1,4 +1,3 @@
-import ArgumentParser
 import Cells
 import Foundation
 import Language
@@ -84,60 +83,5 @@ extension ProgramInTerminal {
     try await terminal.waitForText("resumed the last session")
     try terminal.type("U")
     try await terminal.waitForText("undid `crash R0`")
-  }
-}
-
-/// The program's event loop and journals, without a terminal.
-private final class JournalledProgram {
-  let home = NSTemporaryDirectory() + "pbftscope-" + UUID().uuidString
-  let folder: StateFolder
-  var loop: EventLoop?
-
-  init() throws {
-    folder = try #require(StateFolder(["XDG_STATE_HOME": home]))
-    let run = try SessionFile.makeInitialRun(Configuration(scheme: .ideal), History.defaultLimit)
-    let model = Model(history: run.history)
-    start(
-      EventLoop(
-        model, on: run.scenario, journal: Journal(of: model, from: run, in: folder),
-        maxSteps: History.defaultLimit))
-  }
-
-  deinit { try? FileManager.default.removeItem(atPath: home) }
-
-  private func start(_ newLoop: EventLoop) {
-    loop = newLoop
-    loop?.loadDemoList()
-  }
-
-  func type(_ keys: String) {
-    for key in keys {
-      let effect =
-        loop?.model.update(.key(key == "\n" ? .enter : .character(key))) ?? UpdateEffect.none
-      loop?.perform(effect)
-      loop?.writeJournal()
-    }
-  }
-
-  /// Stops without a last write, as SIGKILL does, and checks the session that `resume` opens.
-  @discardableResult
-  func stopAndResume() throws -> String {
-    func text() throws -> String {
-      try #require(loop.map { SessionFile.text(of: $0.model, on: $0.scenario) })
-    }
-    let (before, questions) = (try text(), loop?.model.history.branches.map(\.questions))
-    loop = nil
-    let command = try Resume.parse(["--plain"])
-    start(
-      try command.makeEventLoop(folder, History.defaultLimit, command.displayOptions.preferences()))
-    #expect(try text() == before && loop?.model.history.branches.map(\.questions) == questions)
-    return before
-  }
-
-  func savedNotes() throws -> Set<String> {
-    Set(
-      try folder.journals.flatMap {
-        try SessionFile.loadOrExit($0.path).history.branches.flatMap(\.notes).map(\.text)
-      })
   }
 }

@@ -1,5 +1,6 @@
-"""A session with three questions as a web page, in headless Chromium."""
+"""A session with three questions, and a whole lecture, as web pages, in headless Chromium."""
 
+import base64
 import os
 import re
 
@@ -38,7 +39,7 @@ class LectureTest(BrowserTest):
 
     def test_the_menu_goes_to_a_question_whose_diagram_grows(self):
         self.open(export(self.session, "lecture.html"))
-        Select(self.find("#questions")).select_by_index(2)
+        Select(self.find("#contents")).select_by_index(2)
         self.assertIn("Question 2, stop 1", self.find("#lesson").text)
         self.assertNotIn("view-change", self.find(".diagram").text)
         ActionChains(self.browser).send_keys(Keys.PAGE_DOWN * 7).perform()
@@ -46,4 +47,84 @@ class LectureTest(BrowserTest):
 
     def test_a_branch_selects_one_question(self):
         self.open(export(self.session, "one-question.html", "--branch", "main"))
-        self.assertEqual([option.text for option in self.find_all("#questions option")][1:], ["1. What if: crash R0?"])
+        self.assertEqual([option.text for option in self.find_all("#contents option")][1:], ["1. What if the primary R0 crashes?"])
+
+
+# Whether the text is whole, how much of the diagram is below the window, and how much the diagram is scaled.
+MEASURE = """
+const [words, diagram] = [byId("lesson"), stage.querySelector(".diagram")];
+const isMainPicture = document.body.classList.contains("in-answer") || !(hasPanel() || stage.querySelector(".pointed"));
+return {
+    isTextWhole: words.scrollHeight <= words.clientHeight + 1,
+    cutOff: isMainPicture ? diagram.getBoundingClientRect().bottom - stage.getBoundingClientRect().bottom : 0,
+    scale: isMainPicture ? diagram.getScreenCTM().a : 1,
+    overflow: document.documentElement.scrollWidth - innerWidth,
+};
+"""
+
+
+class WholeLectureTest(BrowserTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.page = export("pbft-in-50-minutes", "whole-lecture.html")
+
+    def step_through(self, name):
+        """Presses Space to the end, checks each stop, and returns their texts."""
+        texts = []
+        while self.find("#next-stop").is_enabled():
+            ActionChains(self.browser).send_keys(Keys.SPACE).perform()
+            texts.append(self.find("#lesson").text)
+            self.save_picture(f"{name}-{len(texts):03}")
+            measured = self.browser.execute_script(MEASURE)
+            with self.subTest(picture=f"{name}-{len(texts):03}"):
+                self.assertTrue(measured["isTextWhole"])
+                self.assertLessEqual(measured["cutOff"], 1)
+                self.assertGreaterEqual(measured["scale"], 0.55)
+                self.assertLessEqual(measured["overflow"], 0)
+        return texts
+
+    def test_every_stop_shows_its_diagram_and_its_text(self):
+        for size in ((1366, 768), (390, 844)):
+            self.open(self.page, size=size)
+            self.assertEqual(self.find("h1").text, "PBFT in 50 minutes")
+            self.save_picture(f"whole-{size[0]}-000")
+            texts = self.step_through(f"whole-{size[0]}")
+            self.assertEqual([text[5] for text in texts if ", stop 1 of" in text], list("1234567"))
+
+    def test_an_equivocation_fits_with_its_quorums(self):
+        page = PICTURES / "equivocation.html"
+        plain(["what-if equivocate", "outcome", f'export "{page}"'])
+        for size in ((1366, 768), (390, 844)):
+            self.open(page, size=size)
+            self.assertIn("get their results", self.step_through(f"equivocation-{size[0]}")[-1])
+
+    def test_the_contents_lead_to_parts_with_any_number_of_clusters(self):
+        source = PICTURES / "mixed.pbft"
+        source.write_text('part 3\npart 30 "<b>Three</b>"\npart "No stops"\nrequest alice get x\nrun 1s\n')
+        self.open(export(source, "mixed.html"))
+        self.assertEqual(self.find_all(".contents button")[1].text, "2. <b>Three</b>")
+        self.find_all(".contents button")[1].click()
+        self.assertIn("Part 2, stop 1 of", self.find("#lesson").text)
+        self.assertEqual(len(self.find_all(".cluster")), 3)
+        Select(self.find("#contents")).select_by_index(2)
+        self.assertEqual(len(self.find_all(".cluster")), 1)
+
+    def test_printing_gives_one_landscape_page_for_each_stop(self):
+        self.open(self.page, "#stop-3", scheme="dark")
+        pdf = base64.b64decode(self.browser.execute_cdp_cmd("Page.printToPDF", {"preferCSSPageSize": True})["data"])
+        (PICTURES / "whole-lecture.pdf").write_bytes(pdf)
+        pages = re.findall(rb"/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]", pdf)
+        self.assertEqual(len(pages), 1 + self.browser.execute_script("return stopPositions.length"))
+        self.assertTrue(all(float(width) > float(height) for width, height in pages))
+        self.assertIn("Part 1, stop 3 of", self.find("#lesson").text)
+
+    def test_each_printed_stop_has_a_picture_that_fits(self):
+        self.open(self.page)
+        faulty = self.browser.execute_script("""
+            dispatchEvent(new Event("beforeprint"));
+            const height = (node) => node.getBoundingClientRect().height;
+            return [...document.querySelectorAll(".slide:has(.clusters)")].map((slide) =>
+                height(slide.querySelector(".clusters")) < 200 || height(slide.firstChild) > height(slide) + 1);
+        """)
+        self.assertEqual(set(faulty), {False})

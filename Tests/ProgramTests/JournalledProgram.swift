@@ -1,0 +1,70 @@
+import Scenarios
+import ArgumentParser
+import Cells
+import Foundation
+import Language
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+@testable import pbftscope
+
+/// The program's event loop and journals, without a terminal.
+final class JournalledProgram {
+  let home = NSTemporaryDirectory() + "pbftscope-" + UUID().uuidString
+  let folder: StateFolder
+  var loop: EventLoop?
+
+  init() throws {
+    folder = try #require(StateFolder(["XDG_STATE_HOME": home]))
+    let run = try SessionFile.makeInitialRun(Configuration(scheme: .ideal), History.defaultLimit)
+    let model = Model(history: run.history)
+    start(
+      EventLoop(
+        model, on: run.scenario, journal: Journal(of: model, from: run, in: folder),
+        maxSteps: History.defaultLimit))
+  }
+
+  deinit { try? FileManager.default.removeItem(atPath: home) }
+
+  private func start(_ newLoop: EventLoop) {
+    loop = newLoop
+    loop?.loadDemoList()
+    loop?.model.preferences.showsAnimations = false
+    _ = loop?.model.update(.resize(HeadlessProgram.size))
+  }
+
+  func type(_ keys: String) {
+    for key in keys {
+      let effect =
+        loop?.model.update(.key(HeadlessProgram.key(for: key))) ?? UpdateEffect.none
+      loop?.perform(effect)
+      loop?.writeJournal()
+    }
+  }
+
+  /// Stops without a last write, as SIGKILL does, and checks the session that `resume` opens.
+  @discardableResult
+  func stopAndResume() throws -> String {
+    func text() throws -> String {
+      try #require(loop.map { SessionFile.text(of: $0.model, on: $0.scenario) })
+    }
+    let (before, questions) = (try text(), loop?.model.history.branches.map(\.questions))
+    let parts = loop?.model.parts.entries.map(\.part.scenario.text)
+    loop = nil
+    let command = try Resume.parse(["--plain"])
+    start(
+      try command.makeEventLoop(folder, History.defaultLimit, command.displayOptions.preferences()))
+    #expect(try text() == before && loop?.model.history.branches.map(\.questions) == questions)
+    #expect(loop?.model.parts.entries.map(\.part.scenario.text) == parts)
+    return before
+  }
+
+  func savedNotes() throws -> Set<String> {
+    Set(
+      try folder.journals.flatMap {
+        try SessionFile.loadOrExit($0.path).history.branches.flatMap(\.notes).map(\.text)
+      })
+  }
+}
