@@ -82,8 +82,8 @@ extension ProgramInTerminal {
         "\nViewstamped Replication, Multi-Paxos and other protocols\n")
 
       let headings = screen.matches(of: #/\n\n(\S.*)\n  (\S+) /#)
-      #expect(headings.first?.output.1.hasPrefix("Start here") == true, "\(screen)")
-      #expect(headings.first?.output.2 == "0-introduction")
+      #expect(headings.first?.output.1.hasPrefix("A whole lecture") == true, "\(screen)")
+      #expect(headings.first?.output.2 == "lectures/pbft-in-50-minutes")
       #expect(headings.contains { $0.output.1 == "View changes" })
       #expect(!screen.contains("  [View changes]"))
     }

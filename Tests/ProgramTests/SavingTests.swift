@@ -260,7 +260,8 @@ extension Model {
       try runningProgram.terminal.runProgram(arguments)
     }
     try await runningProgram.terminal.waitForText(message)
-    let model = Model(history: history, lesson: lesson)
+    var model = Model(history: history, lesson: lesson)
+    model.restore(savedScreen)
     var reopenedProgram = MirroredTerminal(
       terminal: runningProgram.terminal, model: model, size: runningProgram.size)
     try reopenedProgram.resize(

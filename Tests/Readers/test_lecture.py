@@ -47,7 +47,8 @@ class LectureTest(BrowserTest):
 
     def test_a_branch_selects_one_question(self):
         self.open(export(self.session, "one-question.html", "--branch", "main"))
-        self.assertEqual([option.text for option in self.find_all("#contents option")][1:], ["1. What if the primary R0 crashes?"])
+        titles = [option.text for option in self.find_all("#contents option")]
+        self.assertEqual(titles[1:], ["1. What if the primary R0 crashes?"])
 
 
 # Whether the text is whole, how much of the diagram is below the window, and how much the diagram is scaled.

@@ -28,7 +28,8 @@ private struct QuestionFormatter {
       if command.messageAction?.0 == .deliver {
         deliveries.append(command)
       } else if command.role != .neither || command.isWorkload {
-        clauses.append(clause(for: command))
+        // After the first fault, another replica may be the primary.
+        clauses.append(clause(for: command, primary: clauses.isEmpty ? world.currentPrimary : nil))
       }
     }
     if !deliveries.isEmpty { clauses.append(Self.clause(forDeliveries: deliveries)) }
@@ -65,11 +66,14 @@ private struct QuestionFormatter {
     return "\(recipient) first gets the \(messages) of \(senders.names)"
   }
 
-  private func clause(for command: Command) -> String {
+  private func clause(for command: Command, primary: ReplicaID?) -> String {
+    func name(_ id: ReplicaID) -> String {
+      id == primary ? "the \(world.formatter.terms.primary) \(id)" : "\(id)"
+    }
     let faults: FaultFormatter = FaultFormatter(formatter: world.formatter)
     return switch command {
     case .step, .run, .runUntil: "time passes"
-    case .ifAny(let inner), .among(_, let inner): clause(for: inner)
+    case .ifAny(let inner), .among(_, let inner): clause(for: inner, primary: primary)
     case .request(let client, _): "client \(client) sends a request"
     case .load(let interval): interval == nil ? "the traffic stops" : "requests keep coming"
     case .crash(let id): "\(name(id)) crashes"
@@ -106,10 +110,6 @@ private struct QuestionFormatter {
     }
   }
 
-  private func name(_ id: ReplicaID) -> String {
-    id == world.currentPrimary ? "the \(world.formatter.terms.primary) \(id)" : "\(id)"
-  }
-
   private func messages(of command: Command) -> String {
     guard case .described(let pattern)? = command.reference else { return "one message" }
     let quantity: String = if case .each = command { "every" } else { "one" }
@@ -120,6 +120,12 @@ private struct QuestionFormatter {
 }
 
 extension History {
+  /// Returns the same kind of phrase for a run's first commands.
+  package func phrase(for commands: [Command]) -> String {
+    QuestionFormatter(in: world(at: 0), descriptions: [:]).phrase(
+      for: commands.map(\.text).joined(separator: "; "))
+  }
+
   /// Returns what a question of the current branch asks, as in "the primary R0 crashes"; empty if it has no words.
   package func phrase(for question: AskedQuestion) -> String {
     guard !question.words.isEmpty else { return "" }

@@ -12,7 +12,8 @@ package enum PartListLine: Hashable, Sendable {
   case line(String)
   /// The IDs of the listed entries.
   case order([Int], isEdited: Bool)
-  case lecture(path: String, title: String)
+  /// The open lecture, with its title and metadata as the text of a scenario.
+  case lecture(path: String, heading: String)
   /// The entry that this session shows, and whether Space goes on to the next.
   case shown(Int, continues: Bool)
   /// The place in the lecture that a digression returns to.
@@ -28,7 +29,7 @@ package enum PartListLine: Hashable, Sendable {
     case .line(let text): "line \(quoted(text))"
     case .order(let ids, let isEdited):
       "order" + (isEdited ? " edited" : "") + ids.map { " \($0)" }.joined()
-    case .lecture(let path, let title): "lecture \(quoted(path)) \(quoted(title))"
+    case .lecture(let path, let heading): "lecture \(quoted(path)) \(quoted(heading))"
     case .shown(let id, let continues): "shown \(id)" + (continues ? " continues" : "")
     case .bookmark(let id, let stops, let round): "bookmark \(id) \(stops) \(round)"
     }
@@ -42,7 +43,7 @@ extension Parser {
     if consume("built-in") { return .builtIn(try listText()) }
     if consume("file") { return .file(try listText()) }
     if consume("verdict") { return .verdict(try listText()) }
-    if consume("lecture") { return .lecture(path: try listText(), title: try listText()) }
+    if consume("lecture") { return .lecture(path: try listText(), heading: try listText()) }
     if consume("shown") { return .shown(try listNumber(), continues: consume("continues")) }
     if consume("bookmark") {
       return .bookmark(try listNumber(), stopsReached: try listNumber(), round: try listNumber())

@@ -14,6 +14,8 @@ package struct SavedScreen: Hashable, Sendable {
     case roundOfStop = "stop-round"
     /// The steps at which the user's outcome was asked for and reached, and the round of its answer.
     case asked, outcome, round
+    /// Whether the user has closed that outcome.
+    case closed
   }
 
   package var tab: String

@@ -11,8 +11,9 @@ extension PartList {
       let known: [Int: Entry] = Dictionary(
         uniqueKeysWithValues: earlier.entries.map { ($0.id, $0) })
       lines += entries.filter { known[$0.id] != $0 }.flatMap(\.journalLines)
-      if let lecturePath, let lectureTitle {
-        lines.append(.lecture(path: lecturePath, title: lectureTitle))
+      if let lecturePath {
+        let heading: Scenario = Scenario(title: lectureTitle, metadata: metadata, lines: [])
+        lines.append(.lecture(path: lecturePath, heading: heading.text))
       }
       lines.append(.order(entries.map(\.id), isEdited: isEdited))
     }
@@ -76,9 +77,11 @@ package struct JournalledPartList: Sendable {
         pending = [:]
         order = ids.uniqued()
         list.isEdited = isEdited
-      case .lecture(let path, let title):
+      case .lecture(let path, let text):
+        let heading: Scenario? = try? Scenario(parsing: text)
         list.lecturePath = path
-        list.lectureTitle = title
+        list.lectureTitle = heading?.title
+        list.metadata = heading?.metadata ?? Scenario.Metadata()
       case .shown(let id, let continues): shownEntry = PartList.ShownEntry(id, continues: continues)
       case .bookmark(let id, let stops, let round):
         list.bookmark = PartList.Place(id, at: LessonPlace(stopsReached: stops, round: round))

@@ -62,7 +62,7 @@ package struct PartList: Sendable {
   var nextID: Int = 1
   /// The entries as they were before each edit, with their indices in `allEntries`.
   private var undoStack: [(index: Int, entry: Entry)] = []
-  private var metadata: Scenario.Metadata = Scenario.Metadata()
+  var metadata: Scenario.Metadata = Scenario.Metadata()
 
   package init() {}
 
@@ -79,6 +79,12 @@ package struct PartList: Sendable {
 
   /// Returns an entry's number, from 1; nil if it is deleted.
   package func number(of id: Int) -> Int? { entries.firstIndex { $0.id == id }.map { $0 + 1 } }
+
+  /// Returns the number of the last entry that Space leads to from the entry with this number.
+  package func lastNumber(from number: Int) -> Int {
+    let endOfLecture: Int = (entries.lastIndex(where: \.isFromLecture) ?? -1) + 1
+    return number <= endOfLecture ? endOfLecture : entries.count
+  }
 
   /// Returns the next (1) or previous (-1) entry; a lecture ends before the digressions after it.
   package func neighbour(_ direction: Int, of id: Int) -> Entry? {

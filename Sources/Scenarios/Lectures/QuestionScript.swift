@@ -10,6 +10,8 @@ package struct QuestionScript {
   private let question: AskedQuestion
   private var world: World
   private var statements: [Scenario.Statement] = []
+  /// The faults and repairs before the question, apart from deliveries by hand.
+  private var earlierFaults: [Command] = []
 
   /// The steps that one key has set up, as the last step by the step before the first.
   private var plannedSteps: [Int: Int] = [:]
@@ -37,10 +39,19 @@ package struct QuestionScript {
     script.addSteps(upTo: lastStep)
 
     let phrase: String = (history.phrase(for: question) + script.clusterSuffix).shortenedToFitLine
-    let opening: String = phrase.sentenceCased + "."
+    var opening: [String] = [phrase.sentenceCased + "."]
+    if !script.earlierFaults.isEmpty {
+      // The lesson or question that gave them may be deleted or moved.
+      opening = [
+        "First, \(history.phrase(for: script.earlierFaults).shortenedToFitLine).",
+        "Then \(phrase).",
+      ]
+    }
     var scenario: Scenario = Scenario(
       title: "What if \(phrase)?", configuration: history.world.configuration,
-      statements: script.statements + [.say(opening), .lesson(.outcome(playsRounds: true))])
+      statements: script.statements + opening.map { .say($0) } + [
+        .lesson(.outcome(playsRounds: true))
+      ])
     let stop: Int = scenario.lessonStopCount - 1
     for note in notes where note.step >= answerStart {
       let place: Scenario.NotePlace =
@@ -110,8 +121,17 @@ package struct QuestionScript {
         continue
       }
       if let end = plannedSteps[world.step], end <= last, addPlannedCommand(upTo: end) { continue }
-      statements.append(.command(command.replacingIDsWithDescriptions(in: world)))
+      add(command.replacingIDsWithDescriptions(in: world))
       _ = history.advance(&world)
+    }
+  }
+
+  private mutating func add(_ command: Command) {
+    statements.append(.command(command))
+    switch command {
+    case .advance, .deliver: break
+    default:
+      if world.step < question.start, command.role != .neither { earlierFaults.append(command) }
     }
   }
 
@@ -146,7 +166,7 @@ package struct QuestionScript {
     guard let planned = candidates.first(where: { (try? world.expand($0)) == commands }) else {
       return false
     }
-    statements.append(.command(planned))
+    add(planned)
     world = after
     return true
   }

@@ -44,7 +44,7 @@ package enum Action: Hashable, Sendable {
   case listTurningPoints
   /// Swaps the open outcome's two quorums with the picture whose place they take.
   case swapQuorums
-  /// Opens the list of the session's questions.
+  /// Opens the list of lessons and questions.
   case listParts
   /// Searches for faults that would make correct replicas disagree.
   case searchForAttack

@@ -20,6 +20,15 @@ enum SpaceJob: Sendable {
   case nextExercise
   /// Goes on to the next part of the list, or back to the lecture after a digression.
   case otherPart
+  /// Says that the lecture is over, so that one press too many does not start a run.
+  case endOfLecture
+
+  fileprivate var leavesAnswer: Bool {
+    switch self {
+    case .run, .pause, .requestAndRun, .playFile, .nextStopOfLesson, .nextExercise: true
+    case .nextPageOfStop, .playAnswer, .nextStopOfAnswer, .otherPart, .endOfLecture: false
+    }
+  }
 
   var footerLabel: String {
     switch self {
@@ -28,6 +37,7 @@ enum SpaceJob: Sendable {
     case .requestAndRun: "send"
     case .playFile, .playAnswer: "play"
     case .nextPageOfStop: "more"
+    case .endOfLecture: "end"
     case .nextStopOfLesson, .nextStopOfAnswer, .nextExercise, .otherPart: "next"
     }
   }
@@ -43,6 +53,7 @@ extension Model {
     }
     if neighbouringPageOfStop(1) != nil { return .nextPageOfStop }
     if !isRunning, !isAttemptingExercise, placeInOtherPart(1) != nil { return .otherPart }
+    if !isRunning, isAtEndOfLecture { return .endOfLecture }
     if hasSolvedTask { return .nextExercise }
     if let lesson, lessonKeepsSpace { return lesson.isTaught ? .nextStopOfLesson : .playFile }
     if isRunning { return .pause }
@@ -67,7 +78,7 @@ extension Model {
       showError("nothing more will happen until you act")
       return .none
     }
-    if ![.playAnswer, .nextStopOfAnswer, .nextPageOfStop, .otherPart].contains(job) {
+    if job.leavesAnswer {
       leaveAnswer()
     }
     switch job {
@@ -81,6 +92,7 @@ extension Model {
     case .nextPageOfStop: turnPageOfStop(1)
     case .playFile, .nextStopOfLesson: goToNextStop()
     case .playAnswer, .nextStopOfAnswer: moveThroughAnswer(1)
+    case .endOfLecture: announceEndOfLecture()
     case .otherPart: return placeInOtherPart(1).map(UpdateEffect.openPart) ?? .none
     case .nextExercise:
       if let exercise = nextExercise { return .open(exercise.path) }

@@ -126,10 +126,11 @@ extension Model {
     return parts.entries.count { !keys.contains($0.key) && $0.id != teachingAids.shownEntry?.id }
   }
 
-  /// Whether the user has given commands on this branch, and has not asked for their outcome.
-  package var hasUnansweredQuestion: Bool {
-    guard listsQuestions, let question = currentQuestion else { return false }
-    return !question.isAnswered && !question.words.isEmpty
+  /// Whether the current branch has steps of the user's own that no answered question stands for.
+  package var hasUnlistedRun: Bool {
+    guard listsQuestions else { return false }
+    if let question = currentQuestion { return !question.isAnswered || question.words.isEmpty }
+    return teachingAids.shownEntry == nil && answeredQuestions.isEmpty && history.end > 1
   }
 
   /// Says how to play the questions of a session that has just been opened.

@@ -14,7 +14,7 @@ extension SharedState {
   package var partHeading: String? {
     guard let id = playingPartID, let number = parts.number(of: id), let entry = parts[id: id]
     else { return nil }
-    let heading: String = "Part \(number) of \(parts.entries.count): \(entry.part.title)"
+    let heading: String = "Part \(number) of \(parts.lastNumber(from: number)): \(entry.part.title)"
     guard number == 1, let title = parts.lectureTitle else { return heading }
     return LessonDrawing.endingWithFullStop(title) + " " + heading
   }
@@ -59,6 +59,14 @@ extension Model {
     return lessonPlace.stopsReached == lesson.reachedStops.count
   }
 
+  /// Whether the last stop of the open lecture is on the screen.
+  var isAtEndOfLecture: Bool {
+    guard parts.lecturePath != nil, let id = playingPartID, parts.neighbour(1, of: id) == nil else {
+      return false
+    }
+    return hasShownLastStop && (isAtLatestStop || teachingAids.answer?.lessonStop != nil)
+  }
+
   /// Whether the user has begun an exercise, which then needs Space to run.
   var isAttemptingExercise: Bool {
     isSolvingExercise && !(lesson?.assignmentProgress?.attempt.commands.isEmpty ?? true)
@@ -92,6 +100,10 @@ extension Model {
     guard let lesson, place.stopsReached > 0 else { return }
     notice = nil
     goTo(stop: min(place.stopsReached, lesson.stopCount) - 1, round: place.round)
+  }
+
+  mutating func announceEndOfLecture() {
+    notice = Notice("this is the end of the lecture; \(hint(.listParts)) for its parts")
   }
 
   mutating func refreshBookmark() {

@@ -37,21 +37,26 @@ struct LessonDrawing: Drawing {
   private var lessonNarration: Narration? {
     guard let lesson = scene.lesson, lesson.isTaught, scene.teachingAids.answer == nil,
       lesson.currentAnswer(in: history) == nil,
-      lesson.hasText || lesson.reachedStops.isEmpty || lesson.assignmentProgress != nil
+      lesson.hasText || lesson.hasAnswers || lesson.reachedStops.isEmpty
+        || lesson.assignmentProgress != nil
         || scene.activeQuestion != nil
     else { return nil }
+    // An answer counts its own rounds, and a second counter would seem to jump.
+    func counter(_ number: Int) -> String {
+      lesson.hasAnswers ? "" : "\(number)/\(lesson.stopCount)"
+    }
     guard let stop = lesson.latestStopIndex(in: history) else {
       let title: String = Self.endingWithFullStop(
         (scene.partHeading ?? lesson.scenario.title ?? "A lesson").onOneLine)
       let hint: String =
         display.isForRecording ? "" : " " + scene.keys.replacingKeyNames("Press space to begin.")
       return Narration(
-        text: title + hint, progressLabel: "0/\(lesson.stopCount)",
+        text: title + hint, progressLabel: counter(0),
         longestText: lesson.longestNarration)
     }
     return Narration(
       text: textAfterAnswer == nil ? narrationText(at: stop, of: lesson).onOneLine : "",
-      progressLabel: "\(min(stop + 1, lesson.stopCount))/\(lesson.stopCount)",
+      progressLabel: counter(min(stop + 1, lesson.stopCount)),
       longestText: lesson.longestNarration)
   }
 
@@ -111,7 +116,8 @@ struct LessonDrawing: Drawing {
 
   /// Appends a full stop to a title unless it already ends in punctuation.
   static func endingWithFullStop(_ title: String) -> String {
-    title.last?.isPunctuation == true ? title : title + "."
+    let lastMark: Character = title.last { !"\"')”’".contains($0) } ?? " "
+    return lastMark.isPunctuation ? title : title + "."
   }
 
   /// A phrase such as ` (look at R1)`, which names the lesson's highlighted items for displays that

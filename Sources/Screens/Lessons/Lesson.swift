@@ -33,7 +33,8 @@ package struct Lesson: Sendable {
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
     narrations = scenario.narrations(isForTerminal: true)
-    hasText = narrations.contains { !$0.isEmpty } || scenario.statements.contains(where: \.isAnswer)
+    hasAnswers = scenario.statements.contains(where: \.isAnswer)
+    hasText = narrations.contains { !$0.isEmpty }
     stopLineIndices = scenario.lessonStopLineIndices
     longestNarration = narrations.max { $0.columns < $1.columns } ?? ""
     stopCount = scenario.lessonStopCount
@@ -128,6 +129,8 @@ package struct Lesson: Sendable {
   /// The text shown at each point where the lesson waits for the user.
   var narrations: [String]
   let hasText: Bool
+  /// Whether it has an `outcome` or `play-answer` line.
+  let hasAnswers: Bool
   /// The text from which the usual height of the lesson panel is chosen.
   let longestNarration: String
 
@@ -203,6 +206,8 @@ extension Model {
       revisitStop(nextStopIndex - 1)
     } else if nextStopIndex < lesson.reachedStops.count {
       revisitStop(nextStopIndex)
+    } else if isAtEndOfLecture {
+      announceEndOfLecture()
     } else if lesson.isOver, let attempt = lesson.assignmentProgress?.attempt, !attempt.isSolved,
       !attempt.assignment.goals.isEmpty
     {

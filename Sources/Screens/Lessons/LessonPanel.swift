@@ -26,7 +26,8 @@ struct LessonPanel {
 
   init(_ narration: Narration, in scene: Scene) {
     let body: Region = scene.bodyRegion
-    let counter: Span = Span(narration.progressLabel + " ", .muted)
+    let counter: Span = Span(
+      narration.progressLabel.isEmpty ? "" : narration.progressLabel + " ", .muted)
     let isNarrow: Bool = body.columns < minimumScreenSize.columns
     indent = Self.marginWidth + (isNarrow ? 0 : counter.columns)
     let width: Int = max(body.columns - indent - 1, 1)

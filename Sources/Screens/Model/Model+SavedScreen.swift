@@ -23,12 +23,12 @@ extension Model {
     screen.details[.page] = teachingAids.pageOfStop > 0 ? teachingAids.pageOfStop : nil
     screen.details[.roundOfStop] = lesson?.currentAnswer(in: history)?.index
     if teachingAids.answer?.lessonStop == nil,
-      let outcome = teachingAids.answer?.outcome ?? shownOutcome,
-      !outcome.isDismissed || teachingAids.answer != nil
+      let outcome = teachingAids.answer?.outcome ?? shownOutcome
     {
       screen.details[.asked] = outcome.steps.lowerBound
       screen.details[.outcome] = outcome.steps.upperBound
       screen.details[.round] = teachingAids.answer?.index
+      screen.details[.closed] = (shownOutcome?.isDismissed ?? false) ? 1 : nil
     }
     return screen
   }
@@ -37,6 +37,10 @@ extension Model {
   package mutating func restore(_ screen: SavedScreen) {
     restoreStop(screen.details)
     restoreOutcome(screen.details)
+    if screen.details[.closed] != nil {
+      overlay = nil
+      shownOutcome?.isDismissed = true
+    }
     playback.stepAnimation = nil
     teachingAids.pageOfStop = screen.details[.page] ?? 0
     if let saved = Tab(stableName: screen.tab), world.isAvailable(saved) { cursor.tab = saved }

@@ -90,6 +90,9 @@ extension Model {
     case .query(let query):
       answerWithEvidence(query).forEach(printLine)
       return .none
+    case .search(.outcome) where teachingAids.answer?.lessonStop != nil:
+      defer { roundLines.forEach(printLine) }
+      return submitToPrompt(line, printLine)
     case .file, .search: return submitToPrompt(line, printLine)
     case .screen(let command): return executeAndPrint(command, printLine)
     case .classroom(.continueLesson, _) where lesson == nil:

@@ -34,6 +34,7 @@ extension Model {
     guard let answer = teachingAids.answer else { return playShownOutcome() }
     guard let index = answer.neighbour(direction, of: history.step) else {
       if direction < 0, let stop = answer.lessonStop { return goToStop(before: stop) }
+      if direction > 0, isAtEndOfLecture { return announceEndOfLecture() }
       return notice = Notice(
         direction > 0 ? "this is the end of the answer; \(hint(.takeBack))" : "this is the question"
       )

@@ -47,8 +47,10 @@ extension EventLoop {
   private mutating func report(_ result: RunExporter.Output, of job: ExportJob, to path: String) {
     var clauses: [String] = ["exported: \(path), \(result.summary)"]
     if job.writesLecture { clauses.append("pbftscope \(shellQuoted(path)) plays it") }
-    if job.isOfList, model.hasUnansweredQuestion {
-      clauses.append("the run on the screen is left out until you ask for its outcome")
+    if job.isOfList, model.hasUnlistedRun {
+      let branch: String = model.history.branches[model.history.branch].name
+      clauses.append("the run on the screen is not in the list")
+      if !job.writesLecture { clauses.append("--branch \(branch) exports it") }
     }
     if !job.isOfList, let warning = result.warning { clauses.append(warning) }
     model.showNotice(clauses.joined(separator: "; "))

@@ -20,6 +20,7 @@ extension EventLoop {
   /// Starts a session for a part, and keeps the user's own session to return to.
   mutating func openPart(at place: PartList.Place) {
     guard let entry = model.parts[id: place.id] else { return }
+    // In a lecture, one undo too many must not lead back to a digression.
     let isInLecture: Bool = model.parts.lecturePath != nil
     var sessions: [HeldSession] = isInLecture ? [] : earlierSessions
     let leavesOwnSession: Bool = model.playingPartID == nil && place != model.parts.bookmark

@@ -66,11 +66,13 @@ enum SessionFile {
 
   /// Loads a whole scenario or session; an error ends the program with exit code 2.
   static func loadOrExit(_ path: String) throws -> LoadedRun {
-    do throws(FileError) {
-      return try load(path, limit: History.defaultLimit, toLine: nil) {
-        "`pbftscope \(shellQuoted(path)) --to-line \($0)`"
-      }
-    } catch { throw fail(error.message) }
+    do throws(FileError) { return try loadWhole(path) } catch { throw fail(error.message) }
+  }
+
+  static func loadWhole(_ path: String) throws(FileError) -> LoadedRun {
+    try load(path, limit: History.defaultLimit, toLine: nil) {
+      "`pbftscope \(shellQuoted(path)) --to-line \($0)`"
+    }
   }
 
   /// Loads a scenario or session from a file.

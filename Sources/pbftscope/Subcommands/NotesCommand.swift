@@ -19,18 +19,26 @@ struct NotesCommand: ParsableCommand {
 
   @Argument(
     help: "A lecture, or a journal from `resume --list`. Default: the newest journal.",
-    completion: .file())
+    completion: .file(), transform: resolveScenarioPath)
   var session: String?
 
   @Flag(help: "Print the current notes and exit.")
   var once = false
+
+  private static let pollMicroseconds: UInt32 = 300_000
 
   func run() throws {
     let start = ContinuousClock.now
     var shownText = ""
     let redrawsInPlace = isatty(STDOUT_FILENO) == 1 && !once
     while true {
-      let notes = try currentNotes()
+      let notes: (text: String, minutes: Int?)
+      do throws(FileError) { notes = try currentNotes() } catch {
+        // A journal can be renamed or half written just when it is read.
+        guard !shownText.isEmpty else { throw fail(error.message) }
+        usleep(Self.pollMicroseconds)
+        continue
+      }
       if notes.text != shownText {
         shownText = notes.text
         if !redrawsInPlace { try LineWriter.print(text: shownText, wrapsOnTerminal: true) }
@@ -49,28 +57,29 @@ struct NotesCommand: ParsableCommand {
           return
         }
       }
-      usleep(300_000)
+      usleep(Self.pollMicroseconds)
     }
   }
 
-  /// Returns the current speaker notes, and the planned duration.
+  /// Returns the session to follow, or a lecture's first part if that lecture is not open.
   ///
   /// Each part of a lecture has a journal of its own, so the newest one is looked up each time.
-  private func currentNotes() throws -> (text: String, minutes: Int?) {
+  private func followedRun() throws(FileError) -> (run: SessionFile.LoadedRun, path: String) {
     let newest: String? = StateFolder()?.journals.first?.path
     guard let path = session ?? newest else {
-      throw fail(
+      throw FileError(
         "no lesson is open; open one in another terminal, for example with pbftscope 1-normal-case")
     }
-    var run: SessionFile.LoadedRun = try SessionFile.loadOrExit(path)
-    let lecture: (value: Lecture, path: String)? = run.lecture
-    if let lecture, let newest,
-      let journal = try? SessionFile.load(
-        newest, limit: History.defaultLimit, toLine: nil, partialLoadCommand: String.init),
+    let run: SessionFile.LoadedRun = try SessionFile.loadWhole(path)
+    guard let lecture = run.lecture, let newest, let journal = try? SessionFile.loadWhole(newest),
       journal.journalledParts?.list.lecturePath == lecture.path
-    {
-      run = journal
-    }
+    else { return (run, path) }
+    return (journal, newest)
+  }
+
+  /// Returns the current speaker notes, and the planned duration.
+  private func currentNotes() throws(FileError) -> (text: String, minutes: Int?) {
+    let (run, path) = try followedRun()
     guard let lesson = run.lesson else { return ("no lesson is open in \(path)", nil) }
     var model: Model = Model(history: run.history, lesson: lesson)
     model.listParts(of: run)
@@ -83,9 +92,9 @@ struct NotesCommand: ParsableCommand {
         try LessonOutline(scenario), at: savedStop ?? lesson.latestStopIndex(in: run.history))
       guard let id = model.playingPartID else { return (notes.text, scenario.metadata.minutes) }
       notes.nextPart = model.parts.neighbour(1, of: id)?.part.title
-      return (notes.text, lecture?.value.metadata.minutes)
+      return (notes.text, model.parts.lecture.metadata.minutes)
     } catch {
-      throw fail("\(path): \(error)")
+      throw FileError("\(path): \(error)")
     }
   }
 }

@@ -116,7 +116,7 @@ import Testing
       return try scratch.text(of: "page.pbft")
     }
     #expect(try fileTextAfterResuming("") == text)
-    #expect(try fileTextAfterResuming("heal\nrun 1s\n").hasPrefix(text + "session 3 "))
+    #expect(try fileTextAfterResuming("heal\nrun 1s\n").hasPrefix(text + "session 4 "))
     let session = try SessionReader.read(fileTextAfterResuming("crash R1\n"))
     #expect(session.report.matchesSavedRun && !session.report.lines.joined().contains("edited"))
     #expect(session.history.world.isCrashed(ReplicaID(1)))

@@ -15,7 +15,7 @@ import Testing
     #expect(copyResult.status == 0, "\(copyResult.output)")
     let demoPaths =
       try RepositoryFiles.demos() + RepositoryFiles.exercises()
-      + RepositoryFiles.disabledRuleDemos()
+      + RepositoryFiles.disabledRuleDemos() + RepositoryFiles.lectures()
     for path in demoPaths {
       let name = path.dropFirst("demos/".count)
       #expect(

@@ -9,13 +9,14 @@ import Testing
     let names = lines.map { String($0.prefix { $0 != " " }) }
     let topics = lines.map { $0.components(separatedBy: "  [").last?.dropLast() ?? "" }
     #expect(
-      names.prefix(6) == [
+      names.prefix(7) == [
+        "lectures/pbft-in-50-minutes",
         "0-introduction",
         "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
       ])
     let files =
       try RepositoryFiles.demos() + RepositoryFiles.exercises()
-      + RepositoryFiles.disabledRuleDemos()
+      + RepositoryFiles.disabledRuleDemos() + RepositoryFiles.lectures()
     #expect(names.map { "demos/\($0).pbft" }.sorted() == files.sorted())
     #expect(!topics.contains("Scenarios without a topic"))
     // The demos of each topic are listed consecutively.
@@ -43,7 +44,7 @@ import Testing
     #expect(try screen("tab").contains("►Lesson 7 "))
     #expect(try screen("E").contains("All exercises in order"))
     #expect(try screen("E tab tab").contains("►n "))
-    #expect(try screen("E tab tab tab down") == initialScreen)
+    #expect(try screen("E tab tab tab tab down") == initialScreen)
   }
 
   @Test func `the --help output lists the subcommands in groups and gives examples`() throws {

@@ -61,6 +61,10 @@ enum RepositoryFiles {
     try entryNames(in: "demos").filter { $0.hasSuffix(".pbft") }.map { "demos/\($0)" }
   }
 
+  static func lectures() throws -> [String] {
+    try entryNames(in: "demos/lectures").map { "demos/lectures/\($0)" }
+  }
+
   /// Returns the paths of the exercises, sorted and relative to the root.
   static func exercises() throws -> [String] {
     try entryNames(in: "demos/exercises").map { "demos/exercises/\($0)" }

@@ -75,8 +75,9 @@ import Testing
     var model = Model(history: History(Configuration()))
     model.scenarioLibrary.demos = try Self.lessons.get()
     model.toggleTour()
-    #expect(draw(model, Size(columns: 80, rows: 24)).text.contains("press S, then Enter"))
-    _ = model.update(.key(.character("S")))
-    #expect(model.update(.key(.enter)) == .open("demos/0-introduction.pbft"))
+    #expect(draw(model, Size(columns: 80, rows: 24)).text.contains("type :open 0 "))
+    for key in ":open 0" { _ = model.update(.key(.character(key))) }
+    #expect(model.update(.key(.enter)) == .open("0"))
+    #expect(try Program.run("outline 0").output.hasPrefix("# PBFT in five minutes"))
   }
 }

@@ -84,10 +84,10 @@ extension HeadlessProgram {
 
   var caption: String? { model.openOutcome?.shown.paragraphs.joined(separator: " ") }
 
-  /// Presses Space until it would run the cluster, and calls `body` after each press.
+  /// Presses Space until no stop is left, and calls `body` after each press.
   mutating func present(_ body: (HeadlessProgram) -> Void = { _ in }) {
     for _ in 0..<1_000 {
-      if [nil, .run, .requestAndRun].contains(model.spaceJob) { return }
+      if [nil, .run, .requestAndRun, .endOfLecture].contains(model.spaceJob) { return }
       type(" ")
       #expect(!(model.notice?.isError ?? false), "\(screen.text)")
       body(self)

@@ -91,6 +91,28 @@ import Testing
     #expect(program.titles.count == 5)
   }
 
+  @Test func `a question names the faults that it inherits from a deleted one`() throws {
+    var program = try HeadlessProgram()
+    program.type("3cO2cOJx\n ")
+    #expect(program.screen.text.contains("First, R3 crashes. Then R2 crashes."))
+  }
+
+  @Test func `five lessons and 26 questions are 31 parts`() throws {
+    var program = try HeadlessProgram()
+    for lesson in [1, 2, 3, 4, 9] { program.type(":open \(lesson)\n ") }
+    program.type("®")
+    for number in 1...26 {
+      program.type(
+        "1cU"
+          + (number.isMultiple(of: 4)
+            ? ":set K=\(number / 4 + 5) L=40\nOU" : ":delay R3>* \(number)ms\nOU"))
+    }
+    #expect(Set(program.titles).count == 31)
+    for name in ["all.pbft", "all.html"] {
+      #expect(program.enter("export \"\(folder.path)/\(name)\"").contains(", 31 parts"))
+    }
+  }
+
   @Test func `a part whose replay differs is named, and the others are written`() throws {
     var program = try HeadlessProgram()
     program.type("cOU3cO")
@@ -125,6 +147,9 @@ import Testing
     )
     program.type(folder.keys("open", "own.pbft") + "®b5\nO" + folder.keys("export", "all.html"))
     let page = try folder.text(of: "all.html")
+    #expect(
+      program.enter("new-session", "run 1s", "export \"\(folder.path)/all.html\"").hasSuffix(
+        "not in the list; --branch main exports it"))
     #expect(program.titles.count == 3)
     for text in program.titles + ["Text 5.", "5 replicas still tolerate"] {
       #expect(page.range(of: text) != nil, "\(text)")

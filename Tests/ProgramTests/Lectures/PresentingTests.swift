@@ -52,8 +52,11 @@ import TmuxSupport
     program.type(keys)
     for _ in 0..<40 where program.place[0] == 0 { program.type(" ") }
     #expect(program.place == [2, 2, 2] && program.titles.count == 4)
-    program.present()
-    #expect(program.place == [3, 2, 0])
+    var screens = ""
+    program.present { screens += $0.screen.text }
+    program.type(" ")
+    #expect(program.place == [3, 2, 0] && screens.contains("Part 3 of 3"))
+    #expect(program.screen.text.contains("the end of the lecture") && !program.model.isRunning)
   }
 
   @Test func `a lesson goes on from an outcome, with remarks and long texts`() throws {
@@ -138,6 +141,7 @@ import TmuxSupport
     #expect(
       program.enter("previous").contains(
         #/Part 2 of 3.*\n# stop \d+ of \d+: Outcome: alice and bob/#))
+    #expect(program.enter("previous", "outcome").contains("Outcome: alice and bob"))
     #expect(program.enter("", "").contains("# stop 1 of 2: Whose VIEW-CHANGE"))
     #expect(program.enter("").ranges(of: "Outcome: alice gets a result").count == 1)
   }

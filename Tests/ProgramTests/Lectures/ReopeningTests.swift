@@ -50,6 +50,7 @@ import Testing
     let before = try #require(program.loop?.model.parts)
     try program.stopAndResume()
     try program.stopAndResume()
+    #expect(program.loop?.model.parts.lectureTitle == "Week 9")
     #expect(before.entries.count == 6 && before.bookmark?.inLesson.stopsReached == 3)
     #expect(program.loop?.model.parts.bookmark == before.bookmark)
   }

@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test(arguments: [
-    "b", "b 2", "b c r", "?", "y", "k", "!", "'", "p", "v", "J", "O", "O y", "O enter", "enter",
+    "b", "b 2", "b c r", "?", "y", "k", "!", "'", "p", "v", "O J", "O", "O y", "O enter", "enter",
     "bksp",
     "L /", "S s e e d enter", ":", ": w h e r e enter",
   ])

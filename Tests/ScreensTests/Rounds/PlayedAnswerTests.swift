@@ -70,10 +70,8 @@ import Testing
     }
     let stepCount = driver.model.history.stepCount
     for (index, outcome) in outcomes.enumerated() {
-      driver.type("J")
-      driver.press(.down, times: index)
-      driver.press(.enter)
-      driver.expect("What if:")
+      driver.command("play-answer \(index + 1)")
+      driver.expect("What if ")
       #expect(outcome != nil && driver.model.teachingAids.answer?.outcome.paragraphs == outcome)
     }
     #expect(driver.model.history.stepCount == stepCount)
@@ -84,7 +82,8 @@ import Testing
   @Test func `plain mode prints the stops`() throws {
     var driver = try ScreenDriver("", "crash R0")
     #expect(
-      driver.plainAnswer("outcome", "play-answer").hasPrefix("# stop 1 of 10: What if: crash R0?"))
+      driver.plainAnswer("outcome", "play-answer").hasPrefix(
+        "# stop 1 of 10: What if the primary R0 crashes?"))
     #expect(
       driver.plainAnswer("", "", "previous").hasPrefix("# stop 2 of 10: alice's REQUEST is lost"))
     #expect(
