@@ -43,7 +43,7 @@ struct HeadlessProgram {
   /// A line feed is Enter, ␛ is Esc, ® is Ctrl-R and ⌫ is Backspace.
   static func key(for character: Character) -> Key {
     let named: [Character: Key] = [
-      "\n": .enter, "␛": .escape, "®": .control("r"), "⌫": .backspace, "↓": .down,
+      "\n": .enter, "␛": .escape, "®": .control("r"), "⌫": .backspace, "↓": .down, "↑": .up,
     ]
     return named[character] ?? .character(character)
   }

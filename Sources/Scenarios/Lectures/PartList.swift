@@ -102,6 +102,7 @@ package struct PartList: Sendable {
   ///
   /// That is the nearest part with the same lines, or else with the same title, or else at its position.
   package func counterpart(of id: Int, in earlier: PartList) -> Entry {
+    if let kept = self[id: id] { return kept }
     let position: Int = earlier.index(of: id) ?? 0
     let old: Entry? = earlier[id: id]
     let nearest: [Entry] = entries.filter(\.isFromLecture).enumerated()

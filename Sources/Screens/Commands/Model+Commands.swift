@@ -10,7 +10,11 @@ extension Model {
   mutating func execute(line: String) -> UpdateEffect {
     if reversesUndo(line) { return redo() }
     // In plain mode, scripts rely on `reload` to start again.
-    if !display.isPlainMode, line.trimmed.lowercased() == "reload", canReload { return .reload }
+    if !display.isPlainMode, line.trimmed.lowercased() == "reload", pathToReload != nil {
+      // An error is in the file, so there is nothing to correct at the prompt.
+      overlay = nil
+      return .reload
+    }
     do throws(LanguageError) {
       return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
@@ -23,8 +27,6 @@ extension Model {
       return executeWithLenientParsing(line, rejectedWith: error)
     }
   }
-
-  private var canReload: Bool { openFilePath != nil && lesson != nil }
 
   /// Performs the action of a key binding whose name the user typed.
   ///

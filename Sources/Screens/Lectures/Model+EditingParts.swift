@@ -50,7 +50,8 @@ extension Model {
 
   mutating func openPartsWindow() {
     guard !parts.entries.isEmpty || parts.isEdited else { return showNotice(Self.noPartsText) }
-    window = PartsWindow(selecting: playingPartID.flatMap(parts.number) ?? 1, in: parts)
+    let currentID: Int? = playingPartID ?? idOfCurrentQuestion ?? teachingAids.shownEntry?.id
+    window = PartsWindow(selecting: currentID.flatMap(parts.number) ?? 1, in: parts)
     isRunning = false
   }
 }

@@ -12,6 +12,8 @@ extension Model {
     listsQuestions ? history.recordedQuestions.filter(\.question.isAnswered) : []
   }
 
+  var idOfCurrentQuestion: Int? { currentQuestion.flatMap { parts[key: history.key(of: $0)]?.id } }
+
   package mutating func adopt(_ journalled: JournalledPartList) {
     scenarioLibrary.parts = journalled.list
     teachingAids.shownEntry = journalled.shownEntry

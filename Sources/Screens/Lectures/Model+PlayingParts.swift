@@ -102,6 +102,20 @@ extension Model {
     goTo(stop: min(place.stopsReached, lesson.stopCount) - 1, round: place.round)
   }
 
+  /// The open lesson's file, or else the lecture to which the playing part was added.
+  package var pathToReload: String? {
+    guard lesson != nil else { return nil }
+    return openFilePath ?? (playingPartID == nil ? nil : parts.lecturePath)
+  }
+
+  package mutating func confirmReload() {
+    let before: (moment: Moment, world: World) = stateSnapshot
+    finishJob(clock: { .seconds(0) })
+    // A notice would stop a lesson that is still on its way to the stop.
+    if notice == nil, !isWorking { notice = Notice("the file was read again") }
+    refreshDerivedState(before)
+  }
+
   mutating func announceEndOfLecture() {
     notice = Notice("this is the end of the lecture; \(hint(.listParts)) for its parts")
   }

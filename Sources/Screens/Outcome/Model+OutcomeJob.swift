@@ -65,7 +65,7 @@ extension Model {
     case .show, .explainFailedJump: break
     case .playAnswer(let continuesList):
       let id: Int? =
-        continuesList ? currentQuestion.flatMap { parts[key: history.key(of: $0)]?.id } : nil
+        continuesList ? idOfCurrentQuestion : nil
       let next: PartList.Entry? = id.flatMap { parts.neighbour(1, of: $0) }
       playShownOutcome()
       teachingAids.answer?.nextPartID = next?.id

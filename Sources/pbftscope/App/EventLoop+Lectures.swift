@@ -42,11 +42,12 @@ extension EventLoop {
     let earlier: PartList = model.parts
     let shownID: Int? = model.teachingAids.shownEntry?.id
     let place: LessonPlace = model.lessonPlace
-    guard let path = model.openFilePath, let run = open(path), run.session == nil else { return }
+    guard let path = model.pathToReload, let run = open(path), run.session == nil else { return }
     if run.lecture != nil, let shownID {
       openPart(at: PartList.Place(model.parts.counterpart(of: shownID, in: earlier).id, at: place))
     } else {
       model.go(to: place)
     }
+    model.confirmReload()
   }
 }

@@ -23,7 +23,7 @@ extension OutputFile {
     guard status.st_size == 0 || isExport(readBytes(of: path, from: 0, count: 1_000) ?? []) else {
       throw FileError(
         ExportFormat.isLecture(path: path)
-          ? "\(lastPathComponent(path)) exists, and an export replaces no lecture, scenario or session; choose another name, such as \(unusedName(like: path))"
+          ? "\(lastPathComponent(path)) already exists; choose another name, such as \(unusedName(like: path))"
           : "\(path): this file exists and is not an export; choose another name, or remove it")
     }
   }

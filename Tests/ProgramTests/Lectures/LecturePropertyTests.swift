@@ -21,8 +21,8 @@ import Testing
   ]
   static let otherActions = [
     "U", "U", "U", "®", "®", "n", "lll", "1cU", ":open 3\n    ", ":open 7\n   ",
-    ":open exercises/9\n ", "J↓x", "J↓xU",
-    "J↓<", "J>>", "JrA \"title\" #1\n", "J↓\n   ", "\"note\"\n",
+    ":open exercises/9\n ", "J↑x", "J↓xU",
+    "J↓<", "J↑↑>>", "JrA \"title\" #1\n", "J↑\n   ", "\"note\"\n",
   ]
 
   @Test(arguments: Seeds.sweep(1...60))

@@ -128,11 +128,20 @@ import TmuxSupport
       "week9.pbft", LectureFolder.lecture.replacing("part own.pbft", with: "part own\npart 3"))
     program.type(":reload\n")
     #expect(program.place == [3, 2, 3] && program.titles.count == 4)
+    #expect(program.screen.text.contains("the file was read again"))
     try folder.write("week9.pbft", "part missing\n")
     program.type(":reload\n")
     #expect(
-      try #require(program.model.prompt.rejectionReason).contains("line 1: there is no lesson"))
+      try #require(program.model.notice).text.contains("line 1: there is no lesson"))
     #expect(program.place == [3, 2, 3] && program.titles.count == 4)
+  }
+
+  @Test func `reload stays in a question that was added to the lecture`() throws {
+    var program = try folder.open()
+    program.type(" 3cOJ↓↓↓\n  ")
+    try folder.write("week9.pbft", "part own\n")
+    program.type(":reload\n")
+    #expect(program.place == [2, 1, 1])
   }
 
   @Test func `plain mode goes through the parts in both directions`() throws {

@@ -249,7 +249,7 @@ extension StartTabDrawing {
         ? "Enter restarts this demo. "
         : demo.kind == .exercise
           ? "Enter opens the exercise. "
-          : "Enter opens the demo. "
+          : "Enter opens the \(demo.kind == .lecture ? "lecture" : "demo"). "
       return [
         title, [Span(enterHint)] + commandLine(isOpen ? "open again" : "open \(demo.name)"),
         autosaveNote,
