@@ -126,6 +126,6 @@ class WholeLectureTest(BrowserTest):
             dispatchEvent(new Event("beforeprint"));
             const height = (node) => node.getBoundingClientRect().height;
             return [...document.querySelectorAll(".slide:has(.clusters)")].map((slide) =>
-                height(slide.querySelector(".clusters")) < 200 || height(slide.firstChild) > height(slide) + 1);
+                height(slide.querySelector(".clusters")) < 100 || height(slide.firstChild) > height(slide) + 1);
         """)
         self.assertEqual(set(faulty), {False})

@@ -58,10 +58,9 @@ function contentsList() {
 function showChapter() {
   byId("contents").selectedIndex = currentChapter();
   const stops = stopsOfChapter(currentChapter());
-  document.body.classList.toggle(
-    "in-answer",
-    stops.some((index) => stopAt(index).isInAnswer),
-  );
+  const stop = stops.find((index) => index >= position) ?? stops.at(-1);
+  const isInAnswer = stop !== undefined && Boolean(stopAt(stop).isInAnswer);
+  document.body.classList.toggle("in-answer", isInAnswer);
   document.body.classList.remove("on-title-page");
 }
 
