@@ -25,12 +25,14 @@ package struct RandomWalk: Sendable {
   /// The protocol rules in `rulesOff` are disabled.
   ///
   /// If `mixed` is true, a random combination of optional protocol features is enabled. Set
-  /// `optimised` to false to exclude MACs and the optimisations of §5 from that combination.
+  /// `optimised` to false to exclude MACs and the optimisations of §5 from that combination, and
+  /// `rotating` to false to exclude regular view changes.
   ///
   /// If `release` is given, the replicas behave as they did in that PBFTScope release.
   package init(
     seed: UInt64, rulesOff: RuleSet = [], changingMembers changesMembers: Bool = false,
-    mixed isMixed: Bool = false, optimised mayOptimise: Bool = true, like release: Release? = nil,
+    mixed isMixed: Bool = false, optimised mayOptimise: Bool = true,
+    rotating mayRotate: Bool = true, like release: Release? = nil,
     keepingTraceEvents keepsTraceEvents: Bool = false
   ) {
     self.seed = seed
@@ -41,6 +43,7 @@ package struct RandomWalk: Sendable {
     if isMixed {
       Self.randomiseFeatures(of: &configuration, &randomSource)
       if mayOptimise { Self.enableRandomOptimisations(into: &configuration) }
+      if mayRotate, release == nil { Self.enableRandomRotation(in: &configuration) }
     }
     configuration.settings.emulatedRelease = release
     trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
@@ -118,6 +121,16 @@ package struct RandomWalk: Sendable {
       leastLatency: .milliseconds(randomSource.randomElement(of: [1, 20, 50])),
       mostLatency: .milliseconds(randomSource.randomElement(of: [60, 100, 100, 250])),
       scheme: .ideal)
+  }
+
+  /// Gives one configuration in three regular view changes, some of them faster than a message.
+  ///
+  /// A separate generator keeps the other choices of a seed as they are.
+  static func enableRandomRotation(in configuration: inout Configuration) {
+    var randomSource: RandomSource = RandomSource(~configuration.seed &+ 2)
+    guard randomSource.chance(percent: 33) else { return }
+    configuration.settings.rotationInterval = .milliseconds(
+      randomSource.randomElement(of: [10, 500, 2_000, 2_000, 6_000]))
   }
 
   /// The default number of rounds of fault injection.

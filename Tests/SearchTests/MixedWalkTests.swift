@@ -24,7 +24,9 @@ import Testing
     for seed in Seeds.sweep(
       1...300, atLeast: 60, keeping: laggingReplicaSeeds + otherRegressionSeeds)
     {
-      var walk = RandomWalk(seed: seed, mixed: true, optimised: !laggingReplicaSeeds.contains(seed))
+      var walk = RandomWalk(
+        seed: seed, mixed: true, optimised: !laggingReplicaSeeds.contains(seed),
+        rotating: !(laggingReplicaSeeds + otherRegressionSeeds).contains(seed))
       walk.runToCompletion()
       for problem in walk.outcome.problemDescriptions { fail(problem, seed) }
       if walk.outcome.statistics.abandonedRunCount > 0 { fail("given up", seed) }
@@ -43,6 +45,8 @@ import Testing
       reconfiguredClusters.map(\.settings).contains {
         $0.usesMACs && $0.executesTentatively && $0.hasFastReads && $0.usesDigestReplies
       })
+    #expect(
+      reconfiguredClusters.map(\.settings).contains { $0.usesMACs && $0.rotationInterval != nil })
   }
 
   @Test

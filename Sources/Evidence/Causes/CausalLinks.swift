@@ -118,6 +118,7 @@ struct CausalLinks: Sendable {
     switch event.kind.unwrappingTwin {
     case .timerFired(.client(let id), _): .clientResend(id)
     case .timerFired(_, .viewChange) where entersView: .viewChange
+    case .timerFired(_, .rotate): .regularViewChange
     case .timerFired(_, .idle): .heartbeat
     case .timerFired: .retransmission
     default: event.command.flatMap { $0.isWorkload ? nil : .command($0) } ?? .laterRequest

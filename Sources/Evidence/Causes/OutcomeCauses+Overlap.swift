@@ -27,7 +27,9 @@ extension OutcomeCauses {
         && (mattering.isEmpty || mattering.contains { $0.node == primary })
     }
     guard conflict == nil, outcome.ending == .settled else { return overlap = conflict }
-    let changes: [QuorumOverlap] = recent.filter { $0.subject != .conflictingProposals }
+    let changes: [QuorumOverlap] = recent.filter {
+      $0.subject != .conflictingProposals && !outcome.progress.regularChanges.leadTo($0.second.view)
+    }
     let firstAct: Int = max(
       mattering.compactMap(\.firstActStep).min() ?? 0, outcome.report.startStep)
     let unfinished: [QuorumOverlap] = changes.filter { pair in

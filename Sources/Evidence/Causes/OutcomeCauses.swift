@@ -72,9 +72,10 @@ package struct OutcomeCauses: Sendable {
     }
     fates = outcome.requestFates(in: history).filter { !$0.fates.isEmpty }
     let forcedCount: Int =
-      outcome.report[.timeout(outcome.progress.firstView.next, isForced: true)]?.nodes.count ?? 0
+      outcome.report[.timeout(outcome.progress.firstViewThatMayFail.next, isForced: true)]?.nodes
+      .count ?? 0
     isViewChangeByHand =
-      outcome.ending == .settled && !outcome.progress.viewStarts.isEmpty
+      outcome.ending == .settled && !outcome.progress.viewStartsAfterFailure.isEmpty
       && forcedCount >= outcome.world.cluster.quorum
     let requests: RequestTimes = outcome.report.requests
     rescue = requests.slowest.flatMap {
@@ -115,11 +116,11 @@ package struct OutcomeCauses: Sendable {
   ) -> [RunFault] {
     var faults: [RunFault] = reading.faultLog.faults
     let progress: RunProgress = outcome.progress
-    let next: View = outcome.progress.firstView.next
+    let next: View = outcome.progress.firstViewThatMayFail.next
     let decisiveStep: Int? =
       switch outcome.ending {
       case .violated: progress.violationStep
-      case .settled: progress.viewStarts.first?.event.step
+      case .settled: progress.viewStartsAfterFailure.first?.event.step
       case .stalled, .undecided: nil
       }
     for id in attribution?.passive ?? [] { faults[id].onlyCountsAsFaulty = true }
@@ -127,7 +128,9 @@ package struct OutcomeCauses: Sendable {
       faults[id].removeActs(after: decisiveStep ?? .max)
     }
     for id in faults.ids
-    where outcome.ending == .settled && progress.view > next && progress.view.epoch == next.epoch {
+    where outcome.ending == .settled && progress.view > next && progress.view.epoch == next.epoch
+      && !progress.regularChanges.leadTo(next.next)
+    {
       faults[id].isAtNextPrimary =
         faults[id].node == .replica(outcome.world.settings.primary(of: next))
     }
@@ -197,7 +200,7 @@ package struct OutcomeCauses: Sendable {
 extension Outcome {
   /// The first timers that expired by themselves, if they began the change to the first new view.
   package var timeoutsBeforeNewView: RunFinding? {
-    guard let start = progress.viewStarts.first else { return nil }
+    guard let start = progress.viewStartsAfterFailure.first else { return nil }
     for case .timeout(let view, _) in report.findings.map(\.kind) where view <= start.view {
       return report[.timeout(view, isForced: false)].flatMap {
         $0.first.step < start.event.step ? $0 : nil

@@ -8,6 +8,7 @@ package struct Rescue: Sendable {
     case timelyMessages
     case lateMessage
     case viewChange
+    case regularViewChange
     case clientResend(ClientID)
     /// A replica's timer led to a message being sent again.
     case retransmission

@@ -9,8 +9,9 @@ package struct RunResult: Sendable {
   }
 
   package let ending: Ending
-  /// Whether a new view started; for a violation, before it.
+  /// Whether a new view started after a failure; for a violation, before it.
   package let hasViewChanged: Bool
+  /// Regular view changes do not count.
   package let viewChangeCount: Int
   package let waitingClients: [ClientID]
   package let laggingReplicas: [ReplicaID]
@@ -34,15 +35,16 @@ package struct RunResult: Sendable {
     let answers: [RequestTimes.Answer] = progress.requests.answered
     self.ending = ending
     violation = progress.violation
-    firstViewStart = progress.viewStarts.first?.event.time
+    let viewStarts: [(view: View, event: TraceEvent)] = progress.viewStartsAfterFailure
+    firstViewStart = viewStarts.first?.event.time
     firstView = progress.firstView
     slowestName = progress.requests.slowest?.name
     costs = Dictionary(world.loadInterval == nil ? answers.map { ($0.name, $0.cost) } : []) {
       first, _ in first
     }
-    hasViewChanged = progress.viewStarts.contains { $0.event.step <= lastStep }
-    viewChangeCount = max(
-      world.viewChangeCount(from: progress.firstView, to: progress.view), progress.viewStarts.count)
+    hasViewChanged = viewStarts.contains { $0.event.step <= lastStep }
+    let allChangesCount: Int = world.viewChangeCount(from: progress.firstView, to: progress.view)
+    viewChangeCount = max(allChangesCount - progress.regularViews.count, viewStarts.count)
     waitingClients = progress.requests.waiting.map(\.client).uniqued()
     laggingReplicas = world.replicas(behind: progress.lastSequence)
     slowest = progress.requests.slowest?.cost

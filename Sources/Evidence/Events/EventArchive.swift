@@ -121,7 +121,7 @@ public struct EventArchive: Sendable {
         }
         return message.kind == .viewChange || message.kind == .newView
       case .observed(_, .view), .observed(_, .rolledBack), .crash, .restart: return true
-      case .timerFired(_, let name): return name == .viewChange
+      case .timerFired(_, let name): return name == .viewChange || name == .rotate
       default: return false
       }
     case .strayVotes:

@@ -37,6 +37,10 @@ package struct Mechanism: Sendable {
 
     // Timers and views
     case timeout(FailedView)
+    /// A regular view change leads to this view, which then fails.
+    case regularChange(to: View)
+    /// The changes to these views follow no failure.
+    case regularChanges([View])
     /// This many replicas have timed out, which is just enough for the others to join (§4.5.2).
     case othersJoin(Int)
     case furtherFailures(FurtherFailures)

@@ -6,6 +6,7 @@ extension MechanismBuilder {
   func addAftermath() {
     // If the result comes as usual, what follows it is all there is to see.
     let isEssential: Bool = !causes.isDelayed && !causes.result.hasViewChanged
+    addRegularViewChanges()
     var kinds: [RunFinding.Kind] = [.membersChanged, .rolledBack]
     if !causes.isViewChangeByHand { kinds.append(.nullExecuted) }
     if isEmpty { kinds += [.checkpointStable, .readAnswered, .executedTentatively] }
@@ -48,6 +49,16 @@ extension MechanismBuilder {
     addNeedOfByzantineVotes()
     addExcessOfByzantineReplicas(among: world.members.replicas)
     if isEmpty { addNormalCase() }
+  }
+
+  private func addRegularViewChanges() {
+    // Those that lead up to a failure are part of its explanation.
+    let explained: View =
+      causes.result.hasViewChanged
+      ? outcome.progress.firstViewThatMayFail : outcome.progress.firstView
+    let views: [View] = outcome.progress.regularViews.filter { $0 > explained }
+    let isStated: Bool = views.count == 1 && isRegularViewChangeStated
+    if !views.isEmpty, !isStated { add(.regularChanges(views)) }
   }
 
   private var crashOfPrimary: FaultID? {

@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains a run that settles in the view in which it began.
+/// Explains a run that settles without a failed view.
 extension MechanismBuilder {
   func explainResultInOneView() {
     if causes.isDelayed || causes.attribution == nil {
@@ -19,7 +19,7 @@ extension MechanismBuilder {
     addQuorumBesideFalseMessages()
     // Settings alone can make a request wait for a timer.
     if faults.isEmpty, let rescue = causes.rescue, rescue.endsWait {
-      add(.rescue(rescue), isEssential: false)
+      add(.rescue(rescue), isEssential: rescue.kind == .regularViewChange)
     }
   }
 

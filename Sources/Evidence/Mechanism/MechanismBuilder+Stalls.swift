@@ -19,7 +19,7 @@ extension MechanismBuilder {
       }
     }
     addViewChangeForOthers()
-    let count: Int = outcome.progress.viewStarts.count {
+    let count: Int = outcome.progress.viewStartsAfterFailure.count {
       $0.event.step > outcome.progress.lastAdvance.step
     }
     if count > 0 { add(.futileViewChanges(count), isEssential: false) }

@@ -5,7 +5,7 @@ internal import Simulation
 extension MechanismBuilder {
   /// The views that start while the slowest request waits, or else all that start.
   private var viewStarts: [(view: View, event: TraceEvent)] {
-    let all: [(view: View, event: TraceEvent)] = outcome.progress.viewStarts
+    let all: [(view: View, event: TraceEvent)] = outcome.progress.viewStartsAfterFailure
     guard let answer = outcome.report.requests.slowest else { return all }
     let awaited: [(view: View, event: TraceEvent)] = all.filter {
       $0.event.step <= answer.acceptance.step
@@ -14,13 +14,14 @@ extension MechanismBuilder {
   }
 
   private var forcedTimeouts: RunFinding? {
-    outcome.report[.timeout(outcome.progress.firstView.next, isForced: true)]
+    outcome.report[.timeout(outcome.progress.firstViewThatMayFail.next, isForced: true)]
   }
 
   func explainViewChange() {
     guard let last = viewStarts.last else { return assertionFailure("a view must have started") }
     let failed: [FailedView] = failedViews(in: outcome.report.startStep...last.event.step)
-    let firstView: View = outcome.progress.firstView
+    let firstView: View = outcome.progress.firstViewThatMayFail
+    if firstView > outcome.progress.firstView { add(.regularChange(to: firstView)) }
     let isByHand: Bool = causes.isViewChangeByHand
     if isByHand {
       addFaults(faultsBesidesSettingUpLogs.filter { !faults[$0].falsifiesViewChange })
@@ -115,13 +116,18 @@ extension MechanismBuilder {
   }
 
   private func addFurtherFailures(_ failed: [FailedView], before last: View) {
-    let first: View = outcome.progress.firstView
+    let first: View = outcome.progress.firstViewThatMayFail
     let views: [View] =
       world.settings.protocol.hasBallots || first.epoch != last.epoch
       ? (timeline.timeouts.map(\.view) + viewStarts.map(\.view)).filter { $0 > first && $0 < last }
         .uniqued().sorted()
-      : (first.numberInEpoch + 1..<last.numberInEpoch).map { View($0, in: first.epoch) }
-    let unforced: [View] = views.filter { outcome.report[.timeout($0.next, isForced: true)] == nil }
+      : stride(from: first.numberInEpoch + 1, to: last.numberInEpoch, by: 1).map {
+        View($0, in: first.epoch)
+      }
+    let unforced: [View] = views.filter {
+      outcome.report[.timeout($0.next, isForced: true)] == nil
+        && !outcome.progress.regularChanges.leadTo($0.next)
+    }
     guard !unforced.isEmpty else { return }
     let ids: [FaultID] =
       faults(withEffect: [.furtherViewChange])

@@ -54,6 +54,16 @@ final class MechanismBuilder {
 
   var isEmpty: Bool { entries.isEmpty }
 
+  var isRegularViewChangeStated: Bool {
+    entries.contains {
+      if case .rescue(let rescue) = $0.fact {
+        rescue.kind == .regularViewChange && $0.isEssential
+      } else {
+        false
+      }
+    }
+  }
+
   var isQuorumNeedStated: Bool {
     entries.contains { if case .quorumNeed = $0.fact { true } else { false } }
   }

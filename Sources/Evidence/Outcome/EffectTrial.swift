@@ -32,6 +32,7 @@ package struct EffectTrial {
     world.nextEvent == nil
       || world.isAtRest && world.inFlight.isEmpty && world.replicaGoal(in: world.clusterView) == nil
         && !world.pendingTimers.contains { $0.name == .viewChange }
+        && !world.awaitsRegularViewChange
   }
 
   private mutating func perform(_ command: Command) {

@@ -126,7 +126,7 @@ package struct OutcomeTrial: Sendable {
       return ending
     }
     if world.step == question?.followUpStart { earlierViolation = report.progress.violation }
-    if isCommand, startsReport { report = RunReport(from: world, following: nil) }
+    if isCommand, startsReport { report.restart(from: world, following: nil) }
     let before: World? = awaitsRequest ? world : nil
     let events: [TraceEvent] = history.advance(&world)
     let findingCount: Int = report.findingCount
@@ -161,7 +161,7 @@ package struct OutcomeTrial: Sendable {
     where awaitsRequest && pending?.contains(RequestName(request)) ?? (world.step > history.step) {
       pending = pending ?? [RequestName(request)]
       awaitsRequest = false
-      report = RunReport(from: before, following: pending)
+      report.restart(from: before, following: pending)
     }
   }
 

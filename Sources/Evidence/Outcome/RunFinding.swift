@@ -7,6 +7,8 @@ package struct RunFinding: Hashable, Sendable {
     case readAnswered, executedTentatively, requestResent, repeatSkipped
     /// A timeout made replicas ask for this view.
     case timeout(View, isForced: Bool)
+    /// The rotation timer made replicas ask for this view.
+    case regularViewChange(View)
     case executed, nullExecuted, rolledBack, stateFetched, checkpointStable, membersChanged
     case violated(Invariant)
   }

@@ -24,6 +24,13 @@ package struct RunReport: Sendable {
     progress.requests.followed = followed
   }
 
+  /// Starts the report afresh, later in the same run.
+  mutating func restart(from world: World, following followed: Set<RequestName>?) {
+    let regularChanges: RegularViewChanges = progress.regularChanges
+    self = RunReport(from: world, following: followed)
+    progress.regularChanges = regularChanges
+  }
+
   package var requests: RequestTimes { progress.requests }
 
   /// The number of findings, started views and stopped kinds of message; it grows with anything new.
@@ -60,6 +67,9 @@ package struct RunReport: Sendable {
         && !Self.withholdsAll(events):
         let isForced: Bool = if case .command = events[0].kind { true } else { false }
         note(.timeout(next, isForced: isForced), event)
+      case .observed(.replica(let id), .view(let next, false, _))
+      where events.contains { $0.kind == .timerFired(.replica(id), .rotate) }:
+        note(.regularViewChange(next), event)
       // A replica with a corrupted state counts as faulty, but repairs itself in this way.
       case .observed(.replica(let id), .transferred) where world.firstActiveFault(of: id) == nil:
         note(.stateFetched, event)

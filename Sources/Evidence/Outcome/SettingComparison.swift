@@ -23,7 +23,8 @@ package struct SettingComparison: Sendable {
     fileprivate mutating func step(endingIn period: ClosedRange<Instant>) -> Bool {
       if repetition.remaining.isEmpty, let due = world.nextEvent?.due {
         let stall: Instant = max(lastResultTime, period.lowerBound) + OutcomeTrial.stallTime
-        if due > (world.isAtRest ? period.lowerBound : max(stall, period.upperBound)) {
+        let isOver: Bool = world.isAtRest && !world.awaitsRegularViewChange
+        if due > (isOver ? period.lowerBound : max(stall, period.upperBound)) {
           return false
         }
       }

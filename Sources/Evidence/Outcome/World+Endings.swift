@@ -9,12 +9,17 @@ extension World {
       && !clusterView.isChanging
   }
 
+  var awaitsRegularViewChange: Bool {
+    settings.rotationInterval != nil && pendingTimers.contains { $0.name == .rotate }
+  }
+
   /// Returns whether the correct replicas have executed `sequence`, and have nothing left to do.
   func hasSettled(upTo sequence: SequenceNumber) -> Bool {
     let isLoaded: Bool = loadInterval != nil
     guard replicas(behind: sequence).isEmpty, isLoaded || !hasImminentMessage else { return false }
     return isLoaded
-      || isAtRest && replicaGoal(in: clusterView) == nil && inFlight.allSatisfy(\.isHeld)
+      || isAtRest && !awaitsRegularViewChange && replicaGoal(in: clusterView) == nil
+        && inFlight.allSatisfy(\.isHeld)
         && (settings.idleInterval != nil || !pendingTimers.contains { $0.name == .viewChange })
   }
 

@@ -60,7 +60,8 @@ package struct RoundSummary: Sendable {
     self.round = round
     groups = groups(of: round.events.filter(isMentioned), isMain: isMain)
     let notable: [RoundEvent.Kind] = [
-      .command, .timeout, .newView, .rejection, .unusualMessage, .retransmission, .fetch, .transfer,
+      .command, .timeout, .regularViewChange, .newView, .rejection, .unusualMessage,
+      .retransmission, .fetch, .transfer,
       .epoch, .result,
     ]
     earlierGroups = groups(of: round.earlierEvents.filter { notable.contains($0.kind) }) { _ in

@@ -144,7 +144,11 @@ extension Outcome {
   /// Returns the fates in the last two view changes, unless the run has stalled in spite of them.
   func requestFates(in history: History) -> [RequestFates] {
     guard ending == .settled || progress.violation != earlierViolation else { return [] }
-    return report.newViewSteps.suffix(2).compactMap {
+    // What a regular view change carries over explains only a violation.
+    let regularSteps: [Int] = progress.viewStarts.filter {
+      ending == .settled && progress.regularChanges.leadTo($0.view)
+    }.map(\.event.step)
+    return report.newViewSteps.filter { !regularSteps.contains($0) }.suffix(2).compactMap {
       RequestFates(newViewAt: $0, upTo: world.step, in: history)
     }
   }

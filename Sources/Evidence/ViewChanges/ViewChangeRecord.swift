@@ -22,6 +22,12 @@ package struct ViewChangeRecord: Sendable {
   /// When each replica first requested or entered a view higher than this one, indexed by replica.
   package private(set) var movesToLaterViews: [MoveToLaterView?]
 
+  /// Whether rotation timers have started the view change, and no replica has timed out.
+  package var isRegular: Bool {
+    let causes: [ViewChangeStart.Cause] = viewChangeStarts.compactMap { $0?.cause }
+    return causes.contains(.regularChange) && !causes.contains(.timeout)
+  }
+
   /// When and why a replica asked for the view.
   package struct ViewChangeStart: Hashable, Sendable {
     package let time: Instant
@@ -30,6 +36,8 @@ package struct ViewChangeRecord: Sendable {
 
     package enum Cause: Hashable, Sendable {
       case timeout
+      /// The rotation timer expired.
+      case regularChange
       /// The replica followed other replicas into the view change; in PBFT, f + 1 of them must have
       /// requested a later view.
       case joinedOtherReplicas
@@ -115,6 +123,8 @@ package struct ViewChangeRecord: Sendable {
       latestViewChangeTriggers[to.index] = (traceEvent.step, .rejection(rejectedNewView.view))
     case .timerFired(.replica(let replica), .viewChange):
       latestViewChangeTriggers[replica.index] = (traceEvent.step, .timeout)
+    case .timerFired(.replica(let replica), .rotate):
+      latestViewChangeTriggers[replica.index] = (traceEvent.step, .regularChange)
     case .observed(.replica(let replica), .view(let view, let isActive, let newViewDetails)):
       recordViewTransition(view, isActive, newViewDetails?.selection, replica, traceEvent)
     case .write(_, .viewChange(let content)) where content.view == view:

@@ -22,7 +22,7 @@ package struct ViewChangeTable: Sendable {
 
   /// The status shown for a row, such as why its message was sent or why it has no message.
   package enum Status: Hashable, Sendable {
-    case timedOut, joined, forged
+    case timedOut, regularChange, joined, forged
     /// The replica asked for a view change because it rejected the NEW-VIEW of the given earlier
     /// view.
     case rejectedNewView(View)
@@ -237,6 +237,7 @@ extension ViewChangeTable.Status {
   init(_ cause: ViewChangeRecord.ViewChangeStart.Cause) {
     switch cause {
     case .timeout: self = .timedOut
+    case .regularChange: self = .regularChange
     case .joinedOtherReplicas: self = .joined
     case .rejection(let view): self = .rejectedNewView(view)
     }

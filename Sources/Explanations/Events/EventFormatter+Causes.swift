@@ -105,7 +105,8 @@ extension EventFormatter {
       isActive
         ? firstAppliedRule([.newViewQuorum, .newViewComputed], among: stepEvents)
           ?? .newViewComputed
-        : firstAppliedRule([.join, .timeout], among: stepEvents) ?? timeoutRule(among: stepEvents)
+        : firstAppliedRule([.join, .timeout, .regularViewChange], among: stepEvents)
+          ?? timeoutRule(among: stepEvents)
     // The rules of the other timers say what happens when they expire.
     case .timerSet(_, .viewChange, _):
       firstAppliedRule([.newViewTimer, .timerOnRequest, .pendingWaits], among: stepEvents)
@@ -132,6 +133,7 @@ extension EventFormatter {
     case .retry: .rebroadcast
     case .idle: .idleNull
     case .keyRefresh: .keyCurrent
+    case .rotate: .regularViewChange
     }
   }
 
@@ -146,7 +148,8 @@ extension EventFormatter {
     case .reply: firstAppliedRule([.requestFresh], among: stepEvents) ?? .executeInOrder
     case .checkpoint: .checkpointInterval
     case .viewChange:
-      firstAppliedRule([.join, .resend, .timeout, .statusHelps], among: stepEvents)
+      firstAppliedRule(
+        [.join, .resend, .timeout, .regularViewChange, .statusHelps], among: stepEvents)
         ?? timeoutRule(among: stepEvents)
     case .newView: .newViewQuorum
     case .status: .resend

@@ -107,6 +107,7 @@ package final class Narrator {
     case .timerFired(_, .viewChange): return "times out"
     case .timerFired(_, .retry): return "times out waiting for a result"
     case .timerFired(_, .resend): return "is still waiting"
+    case .timerFired(_, .rotate): return "is due for a regular view change"
     case .timerFired(_, .idle): return "is idle"
     case .timerFired(_, .keyRefresh): return "replaces its MAC keys"
     case .observed(_, .requested(let request)): return "asks to \(request.operation.phrase)"

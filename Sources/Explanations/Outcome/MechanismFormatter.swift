@@ -33,6 +33,11 @@ struct MechanismFormatter {
     case .obstacle(let obstacle): [clause(obstacle)]
     case .lateMessages(let copies): [clause(copies)]
     case .timeout(let failed): clauses(failed)
+    case .regularChange(let view):
+      [
+        "a regular view change makes it \(words.world.settings(of: view).primary(of: view))'s turn as primary"
+      ]
+    case .regularChanges(let views): [regularChanges(to: views)]
     case .othersJoin(let count):
       [
         "\(formatter.votes(count, .viewChange, for: .join)) \(count == 1 ? "makes" : "make") the others join"
@@ -94,6 +99,12 @@ struct MechanismFormatter {
 
   private var aViewChange: String {
     formatter.protocol.hasBallots ? "an election" : "a view change"
+  }
+
+  private func regularChanges(to views: [View]) -> String {
+    views.count == 1
+      ? "the change to \(formatter.label(views[0])) is a regular one"
+      : "\(views.count) regular view changes take place"
   }
 
   private func setUp(hindering groups: [MessageGroup<RunFault.Act>]) -> String {

@@ -17,6 +17,7 @@ extension OutcomeFormatter {
     case .repeatSkipped: "\(nodes.with("skip")) the repeat, which has the same timestamp"
     case .timeout(_, isForced: true): "\(nodes.with("are", "is")) made to time out"
     case .timeout: "\(nodes.with("time")) out"
+    case .regularViewChange: "\(nodes.with("start")) a regular view change"
     case .executed: "\(nodes.with("execute")) a request"
     case .nullExecuted: "\(nodes.with("execute")) a null request"
     case .rolledBack: "\(nodes.with("roll")) back a tentative execution"
@@ -99,6 +100,7 @@ extension OutcomeFormatter {
         "the \(rescue.kind == .lateMessage ? "delayed " : "")\($0.message.kind.rawValue) from \($0.from) reaches \($0.to)"
       } ?? ""
     case .viewChange: return "\(node) times out"
+    case .regularViewChange: return "\(node) starts a regular view change"
     case .clientResend(let id):
       let sequel: String? =
         rescue.senderOfStoredReply.map { _ in
@@ -174,10 +176,9 @@ extension OutcomeFormatter {
   /// Describes the result of a replay.
   func summary(of result: RunResult) -> String {
     let count: Int = result.viewChangeCount
+    let noun: String = world.settings.rotationInterval == nil ? viewChangeNoun : "failed view"
     let views: String =
-      result.hasViewChanged
-      ? count == 1 ? "one \(viewChangeNoun)" : "\(count) \(viewChangeNoun)s"
-      : "no \(viewChangeNoun)"
+      result.hasViewChanged ? count == 1 ? "one \(noun)" : "\(count) \(noun)s" : "no \(noun)"
     let waiting: [Principal] = result.waitingClients.map(Principal.client)
     switch result.ending {
     case .violated(let invariant):

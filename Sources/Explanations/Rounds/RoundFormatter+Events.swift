@@ -82,6 +82,7 @@ extension RoundFormatter {
     case .timeout:
       let sent: String? = sends(formatter.protocol.viewChangeKinds).first
       return ["\(verb("time")) out", "\(sent ?? verb("ask")) for \(view)"]
+    case .regularViewChange: return ["\(verb("start")) the regular change to \(view)"]
     case .join: return ["\(verb("join")) the change to \(view)"]
     case .viewChangeVote:
       return sends([first.message?.kind].compactMap(\.self)).map { "\($0) for \(view)" }

@@ -113,17 +113,24 @@ package final class RoundFormatter {
       && [.main, .vote].contains(importance(of: group))
   }
 
+  private static let viewChangeKinds: [RoundEvent.Kind] = [.timeout, .regularViewChange, .newView]
+
   private var earlierClauses: [Clause] {
     let resends: [RoundSummary.Group] = summary.groups.filter { $0.first.kind == .repeatedResend }
     let changes: [RoundSummary.Group] = summary.earlierGroups.filter {
-      [.timeout, .newView].contains($0.first.kind)
+      Self.viewChangeKinds.contains($0.first.kind)
     }
     let viewCount: Int = Set(changes.map(\.first.view)).count
     let listed: [RoundSummary.Group] = summary.earlierGroups.filter {
-      viewCount < 2 || ![.timeout, .newView].contains($0.first.kind)
+      viewCount < 2 || !Self.viewChangeKinds.contains($0.first.kind)
     }
+    let areRegular: Bool =
+      world.settings.rotationInterval != nil && !changes.contains { $0.first.kind == .timeout }
+    let overview: String =
+      areRegular
+      ? "the view changes \(viewCount) times" : "\(viewCount) \(formatter.terms.view)s are tried"
     let clauses: [Clause] =
-      (viewCount < 2 ? [] : [("\(viewCount) \(formatter.terms.view)s are tried", .viewChange)])
+      (viewCount < 2 ? [] : [(overview, .viewChange)])
       + (listed + resends).map {
         (clause([$0], isBrief: true), importance(of: $0))
       }
@@ -139,7 +146,7 @@ package final class RoundFormatter {
     switch group.first.kind {
     case _ where group.isMain || group.events.contains(where: \.violatesInvariant): .main
     case .proposal where summary.round.kind == .newView: .main
-    case .timeout, .join, .newView, .command: .viewChange
+    case .timeout, .regularViewChange, .join, .newView, .command: .viewChange
     case .proposal, .acceptance, .prepared, .viewChangeVote, .unusualMessage, .retransmission: .vote
     case .rejection, .rollback, .fetch, .transfer, .result: .exception
     default: .otherEvent

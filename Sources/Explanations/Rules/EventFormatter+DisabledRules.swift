@@ -61,6 +61,7 @@ extension Rule {
     case .viewChangeOnce: "an old VIEW-CHANGE can replace a newer one"
     case .stableProof: "checkpoint proofs are not checked"
     case .preparedProofs: "prepared certificates are not checked"
+    case .regularViewChange: "only a timeout replaces a primary"
     case .join: "only its own timer makes a replica change view"
     case .joinWeak: "f replicas can force a view change"
     case .newViewTimer: "the wait for a NEW-VIEW starts without a quorum"

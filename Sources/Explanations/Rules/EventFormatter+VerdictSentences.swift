@@ -385,6 +385,12 @@ extension EventFormatter {
         accepted:
           "the timer expired in \(facts.ownViewText), so the replica \(terms.startViewChangePhrase) \(nextViewLabel)",
         refused: "\(request) was executed in time, so no view change is needed")
+    case .regularViewChange:
+      return VerdictSentences(
+        accepted: "a regular view change is due, so the replica asks for \(facts.viewText)",
+        refused:
+          "\(facts.ownViewText) has executed a new request, so a regular view change is due in \(facts.durationText)"
+      )
     case .backOff:
       return VerdictSentences(
         accepted:

@@ -79,7 +79,11 @@ package struct ViewChangeCaptions: Sendable {
   /// The names of the four stages of a view change.
   package var stageNames: [String] {
     switch replicationProtocol {
-    case .pbft: ["time out", "collect VIEW-CHANGEs", "send NEW-VIEW", "check and enter"]
+    case .pbft:
+      [
+        world.settings.rotationInterval == nil ? "time out" : "leave", "collect VIEW-CHANGEs",
+        "send NEW-VIEW", "check and enter",
+      ]
     case .vr: ["time out", "announce the change", "collect logs", "start the view"]
     case .paxos: ["time out", "send PREPARE", "collect PROMISEs", "lead and re-propose"]
     }
@@ -149,6 +153,7 @@ package struct ViewChangeCaptions: Sendable {
     }
     return switch row.status {
     case .timedOut: "timed out"
+    case .regularChange: "scheduled"
     case .joined: "joined"
     case .rejectedNewView(let view): "rejected v\(view.name)"
     case .forged: "forged"

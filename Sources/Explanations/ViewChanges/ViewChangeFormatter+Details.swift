@@ -231,6 +231,7 @@ extension ViewChangeRecord.ViewChangeStart.Cause {
   fileprivate var phrase: String {
     switch self {
     case .timeout: "after its timer expired"
+    case .regularChange: "because a regular view change was due"
     case .joinedOtherReplicas: "to join a view change in progress"
     case .rejection(let view): "after it rejected the NEW-VIEW for view \(view.name)"
     }

@@ -1,3 +1,4 @@
+internal import Evidence
 internal import PBFT
 
 /// A general explanation of view changes, which is shown before any view change has begun.
@@ -7,9 +8,7 @@ extension ViewChangeFormatter {
   /// The text changes when certain rules, such as the timeout rule, are disabled.
   package var explanation: [String] {
     [
-      "1. A backup's timer expires. "
-        + ruleDependentText(
-          .timeout, ifDisabled: "The backup does nothing.", ifEnabled: backupTimeoutExplanation),
+      "1. " + startExplanation,
       "2. "
         + ruleDependentText(
           .join, ifDisabled: "No replica joins, however many VIEW-CHANGEs it receives.",
@@ -25,6 +24,16 @@ extension ViewChangeFormatter {
             "Each backup recomputes O from V and enters \(viewName) if the result matches. Otherwise it waits for "
             + "the next view."),
     ]
+  }
+
+  private var startExplanation: String {
+    guard !viewChangeRecord.isRegular else {
+      return
+        "A regular view change is due. Each replica, the primary too, leaves its view and sends a VIEW-CHANGE."
+    }
+    return "A backup's timer expires. "
+      + ruleDependentText(
+        .timeout, ifDisabled: "The backup does nothing.", ifEnabled: backupTimeoutExplanation)
   }
 
   /// Describes how the new primary collects VIEW-CHANGEs and sends the NEW-VIEW.

@@ -78,6 +78,9 @@ package enum Trace {
       fields.append(
         (settings.heartbeat == nil ? "idle" : "heartbeat", .number(idleInterval.microseconds)))
     }
+    if let interval = settings.rotationInterval {
+      fields.append(("rotate", .number(interval.microseconds)))
+    }
     return JSON.object(fields + optimisationFields(settings)).text
   }
 

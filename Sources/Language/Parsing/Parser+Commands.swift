@@ -174,6 +174,7 @@ extension TimerName {
     case .resend: "on expiry, the replica asks again for missing messages"
     case .retry: "on expiry, the client sends its request to all replicas"
     case .idle: "on expiry, the primary proposes the null request"
+    case .rotate: "on expiry, the replica starts a regular view change"
     case .keyRefresh: "on expiry, the replica sends a NEW-KEY"
     }
   }

@@ -145,6 +145,7 @@ extension Parser {
       configuration.settings.primaries = try parsePrimaryRotation(seed: configuration.seed)
     case .idle, .heartbeat:
       configuration.settings.idleInterval = consume("off") ? nil : try duration()
+    case .rotate: configuration.settings.rotationInterval = consume("off") ? nil : try duration()
     case .spare: configuration.settings.spare = try parseCount("spare")
     case .outstanding: configuration.settings.maxOutstanding = try parseCount("outstanding")
     case .order:

@@ -94,6 +94,11 @@ extension Setting {
         "idle time before the leader sends a heartbeat, or off",
         ("off", "followers run a timer only while work is pending"),
         ("500ms", "a quarter of the default view-change timeout"))
+    case .rotate:
+      Help(
+        "time from a view's first request to a regular view change, or off",
+        ("off", "only a timeout ends a view, as in the paper"),
+        ("2s", "each view ends 2 s after its first request executes"))
     case .spare:
       Help(
         "standby replicas; `request admin` adds them to the cluster", ("0", "no reconfiguration"),

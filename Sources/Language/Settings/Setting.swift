@@ -15,7 +15,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   case batch
   case timeout = "T"
   case clientTimeout = "client-timeout"
-  case seed, clients, latency, scheme, primaries, idle, heartbeat, spare
+  case seed, clients, latency, scheme, primaries, idle, heartbeat, rotate, spare
   /// How many requests a client may have outstanding, and whether they execute in timestamp order.
   case outstanding, order
   case maxPrepareDelay = "vote-wait"
@@ -75,6 +75,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .scheme: configuration.scheme.rawValue
     case .primaries: settings.primaries == .inTurn ? nil : "random"
     case .idle, .heartbeat: settings.idleInterval?.text
+    case .rotate: settings.rotationInterval?.text
     case .spare: settings.spare > 0 ? "\(settings.spare)" : nil
     case .outstanding: settings.maxOutstanding > 1 ? "\(settings.maxOutstanding)" : nil
     case .order: settings.executesInTimestampOrder ? nil : "any"
@@ -109,7 +110,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .protocol: settings.protocol.rawValue
     case .faults: "\(settings.cluster.faultsTolerated)"
     case .primaries: "in-turn"
-    case .idle, .heartbeat: "off"
+    case .idle, .heartbeat, .rotate: "off"
     case .spare: "0"
     case .outstanding: "1"
     case .order: "kept"
@@ -156,6 +157,7 @@ extension Setting {
     case .batch: "each sequence number holds one request"
     case .primaries: "its replicas become leader in turn"
     case .idle: "use `heartbeat=500ms` to make an idle leader send heartbeats"
+    case .rotate: "regular view changes are implemented only for PBFT"
     case .spare: "reconfiguration is implemented only for PBFT"
     case .outstanding, .order: "each client has one request outstanding"
     case .maxPrepareDelay: "votes go to one replica only"

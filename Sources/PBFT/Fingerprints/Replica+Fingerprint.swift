@@ -20,6 +20,10 @@ extension Replica: Fingerprintable {
       fingerprint.combine(epochState.pendingMembershipProofs)
     }
     if !arrivalState.isEmpty { fingerprint.combine(arrivals) }
+    if !rotation.isEmpty {
+      fingerprint.combine(
+        rotation.value.view, rotation.value.earlierReplies, rotation.value.timerToken)
+    }
     if clock != 0 { fingerprint.combine(clock) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs, newMembersWithState) }
     if settings.usesMACs {

@@ -26,6 +26,9 @@ extension Replica {
         proofAwaitingGarbageCollection.sequence, proofAwaitingGarbageCollection.digest)
     }
     if !arrivalState.isEmpty { fingerprint.combine(arrivals) }
+    if !rotation.isEmpty {
+      fingerprint.combine(rotation.value.earlierReplies, rotation.value.timerToken != nil)
+    }
     if let transfer { fingerprint.combine(transfer) }
     if let newView { fingerprint.combine(newView.searchStateHash) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs.count, newMembersWithState) }

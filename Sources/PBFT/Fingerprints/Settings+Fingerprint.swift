@@ -37,6 +37,7 @@ extension Settings: Fingerprintable {
     if spare > 0 { fingerprint.combine(spare) }
     if maxOutstanding > 1 { fingerprint.combine(maxOutstanding, executesInTimestampOrder) }
     if let maxClockDifference { fingerprint.combine(maxClockDifference) }
+    if let rotationInterval { fingerprint.combine("rotate", rotationInterval) }
     if hasOptimisations {
       // The read-only optimisation implies the option `.replyQuorum` (clients wait for a quorum of
       // replies). The hash must be the same whether or not the user also set that option.

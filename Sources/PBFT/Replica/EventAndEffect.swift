@@ -13,6 +13,8 @@ public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
   case idle
   /// Expires when the replica should replace its MAC keys (TOCS 2002, §5.2.2).
   case keyRefresh
+  /// Expires when a regular view change is due (not in the paper).
+  case rotate
 
   /// The number of timer kinds.
   public static var count: Int { allCases.count }
@@ -25,6 +27,7 @@ public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
     case .retry: "retry"
     case .idle: "idle"
     case .keyRefresh: "key-refresh"
+    case .rotate: "rotate"
     }
   }
 }

@@ -2,6 +2,7 @@
 package enum OptionalFeature: Sendable {
   case macs, keyRefresh, decisionForwarding, tentativeExecution, digestReplies, fastReads
   case replyQuorum, reconfiguration, clockAgreement, clientPipelining, idleProposals
+  case regularViewChanges
 
   /// Example settings that enable the feature, in the syntax of a scenario's `world` configuration
   /// line.
@@ -18,6 +19,7 @@ package enum OptionalFeature: Sendable {
     case .clockAgreement: "clock=200ms"
     case .clientPipelining: "outstanding=2"
     case .idleProposals: "idle=1s"
+    case .regularViewChanges: "rotate=2s"
     }
   }
 
@@ -34,6 +36,7 @@ package enum OptionalFeature: Sendable {
     case .clockAgreement: settings.maxClockDifference != nil
     case .clientPipelining: settings.maxOutstanding > 1
     case .idleProposals: settings.idleInterval != nil
+    case .regularViewChanges: settings.rotationInterval != nil
     }
   }
 }

@@ -11,6 +11,7 @@ extension Replica {
     case .timer(.resend, let token): resendTimerFired(token, &effects)
     case .timer(.idle, let token): idleTimerFired(token, &effects)
     case .timer(.keyRefresh, let token): keyTimerFired(token, &effects)
+    case .timer(.rotate, let token): rotationTimerFired(token, &effects)
     case .timer(.retry, _): break
     case .restart: restart(&effects)
     case .reconnected(let peer, let isBidirectional):
@@ -39,8 +40,8 @@ extension Replica {
     return result
   }
 
-  /// Retries deferred work and updates the resend and idle timers; called at the end of every
-  /// event.
+  /// Retries deferred work and updates the resend, idle and rotation timers; called at the end of
+  /// every event.
   @inline(__always)
   mutating func finishEvent(_ effects: inout [Effect]) {
     if settings.hasOptimisations { retryDeferredWork(&effects) }
@@ -51,6 +52,7 @@ extension Replica {
     }
     updateResendTimer(&effects)
     if settings.idleInterval != nil { updateIdleTimer(&effects) }
+    if settings.rotationInterval != nil { updateRotationTimer(&effects) }
     // These two invariants must hold even if the user disables parts of the protocol, because the
     // event handlers rely on them.
     assert(lowWatermark == stableProof.sequence, "h is the last stable checkpoint")

@@ -63,6 +63,8 @@ public struct Replica: Hashable, Sendable {
   var resendTimerToken: Int?
   /// The identifier of the primary's idle timer; nil while the timer is stopped.
   var idleTimerToken: Int?
+  /// Empty unless views change at regular intervals.
+  var rotation: Boxed<RotationState> = .empty
   var progressAtResendTimerStart = ProgressMarker()
   /// Whether the replica has seen evidence that it missed messages, and so should ask for
   /// retransmissions.

@@ -26,6 +26,10 @@ public struct Settings: Hashable, Sendable {
   ///
   /// In VR and Multi-Paxos this is the ``heartbeat`` interval.
   public var idleInterval: Duration?
+  /// How long after a view's first new request a replica asks for the next view (not in the paper).
+  ///
+  /// If nil, only a timeout ends a view.
+  public var rotationInterval: Duration?
 
   /// The number of spare machines, which a reconfiguration can add to the cluster.
   public var spare: Int
@@ -210,6 +214,9 @@ public struct Settings: Hashable, Sendable {
     if let idleInterval, idleInterval < .milliseconds(1) || idleInterval > .seconds(3_600) {
       return "idle = \(idleInterval.textInLargestUnit): expected 1 ms to 3600 s"
     }
+    if let rotationInterval, !(.milliseconds(1) ... .seconds(3_600)).contains(rotationInterval) {
+      return "rotate = \(rotationInterval.textInLargestUnit): expected 1 ms to 3600 s, or off"
+    }
     return nil
   }
 
@@ -234,6 +241,10 @@ public struct Settings: Hashable, Sendable {
     if let heartbeat, heartbeat >= viewChangeTimeout {
       return "T = \(viewChangeTimeout.textInLargestUnit): expected a timeout longer than the "
         + "heartbeat interval (\(heartbeat.textInLargestUnit))"
+    }
+    if let rotationInterval {
+      return
+        "rotate = \(rotationInterval.textInLargestUnit): regular view changes are implemented only for PBFT"
     }
     // Leaders must take turns in a fixed order, because the view or ballot number determines the
     // leader.

@@ -65,7 +65,7 @@ extension RuleResult {
       }
     case .stateTransfer where verdict != .notYet: reportImpliedResult(.checkpointVouched, true)
     case .timerStops where isAccepted: reportImpliedResult(.timeout, false)
-    case .resend, .timeout, .rebroadcast, .idleNull:
+    case .resend, .timeout, .rebroadcast, .idleNull, .regularViewChange:
       if isAccepted { reportImpliedResult(.timerCurrent, true) }
     case .stableProof where kind == .viewChange, .preparedProofs where kind == .viewChange:
       reportImpliedResult(.viewChangeCounts, false)

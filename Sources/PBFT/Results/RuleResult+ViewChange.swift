@@ -125,6 +125,12 @@ extension RuleResult {
       Values(.have, have, .need, need, .view, v.number, .duration, timeout.microseconds))
   }
 
+  static func regularViewChange(from view: View, after interval: Duration, isDue: Bool) -> Self {
+    RuleResult(
+      .regularViewChange, isDue ? .accepted : .notYet,
+      Values(.ownView, view.number, .view, view.next.number, .duration, interval.microseconds))
+  }
+
   static func timedOut(in view: View) -> Self {
     .accepted(.timeout, Values(.ownView, view.number, .view, view.next.number))
   }

@@ -33,7 +33,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   /// A replica joins a view change only if f + 1 other replicas (a weak quorum) request one.
   case joinWeak
   case newViewTimer, newViewFromPrimary, newViewCurrent, newViewQuorum, newViewComputed
-  case proofsInViewChange, highestView, nullRequest
+  case proofsInViewChange, highestView, nullRequest, regularViewChange
   // Stable storage
   case durablePrePrepared, durablePrepared, durableView, durableNewView, durableCheckpoint
   case durableExecuted
@@ -640,6 +640,12 @@ extension RuleDefinition {
             "The new primary proposes the null request for each gap below the last batch that it re-proposes."
           )
         ])
+    case .regularViewChange:
+      RuleDefinition(
+        name: "regular-view-change", title: "Regular view change", source: .addition,
+        "A set time after it executes a view's first new request, a replica sends a VIEW-CHANGE for the next view. A primary that stays just under the timeout thus loses its role, and so does a correct one.",
+        protocols: [.pbft], topic: .viewChanges, purpose: .liveness,
+        reportedValueKinds: [.ownView, .view, .duration], feature: .regularViewChanges)
     case .durablePrePrepared:
       RuleDefinition(
         name: "durable-pre-prepared", title: "Vote on disk", source: .stableStorage,

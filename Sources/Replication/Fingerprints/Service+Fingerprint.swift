@@ -22,6 +22,10 @@ extension ReplyTable.Entry: Fingerprintable {
   }
 }
 
+extension ReplyTable: Fingerprintable {
+  public func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(entries) }
+}
+
 extension Snapshot: Fingerprintable {
   /// Hashes the snapshot's contents directly, to avoid computing its digest.
   public func combine(into fingerprint: inout Fingerprint) {

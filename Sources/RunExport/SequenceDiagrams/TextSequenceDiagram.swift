@@ -123,7 +123,8 @@ struct TextSequenceDiagram {
     switch kind {
     // Routine timeouts are shown only with `--housekeeping`.
     case .timerFired(_, let timer)
-    where timer != .viewChange && timer != .retry && !cluster.options.includesBackgroundTraffic:
+    where ![.viewChange, .rotate, .retry].contains(timer)
+      && !cluster.options.includesBackgroundTraffic:
       return nil
     case .fault:
       let event: TraceEvent = TraceEvent(step: row.position.step, time: row.time, kind: kind)

@@ -117,6 +117,7 @@ extension MenuCatalogue {
   private static let settingKeywords: [Setting: String] = [
     .reads: "fast get", .batch: "many throughput", .clients: "parallel pipeline",
     .spare: "add membership reconfiguration",
+    .rotate: "regular periodic rotation rotating rotates primary leader every Aardvark",
   ]
 
   /// Returns the typed number, time or share, if the setting's values are of that kind.
@@ -164,6 +165,8 @@ extension MenuCatalogue {
     case (.reads, "fast"): "a read-only request is not ordered"
     case (.batch, "4"): "the primary batches requests"
     case (.clients, "6"): "many requests run at once"
+    case (.rotate, "off"): nil
+    case (.rotate, _): "the view changes regularly, after \(value)"
     case (.spare, "1"): "a new replica joins"
     case (.auth, "macs"): "MACs replace signatures"
     case (.tentative, "on"): "replicas execute tentatively"

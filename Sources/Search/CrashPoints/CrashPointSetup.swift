@@ -35,6 +35,7 @@ package struct CrashPointSetup {
       (configuration.settings.batchSize, configuration.settings.maxOutstanding) =
         random.randomElement(of: [(1, 1), (1, 1), (1, 1), (3, 1), (1, 2)])
       RandomWalk.enableRandomOptimisations(into: &configuration)
+      if release == nil { RandomWalk.enableRandomRotation(in: &configuration) }
     }
     configuration.settings.emulatedRelease = release
     trial = Trial(configuration, checking: .lastingFaults)

@@ -158,6 +158,11 @@ extension World {
         "\(owner) has no key-refresh timer",
         help: "`world auth=macs` starts a cluster with MAC keys")
     }
+    guard name != .rotate || settings.rotationInterval != nil else {
+      throw CommandError(
+        "\(owner) has no rotate timer",
+        help: "`world protocol=pbft rotate=2s` starts a cluster with regular view changes")
+    }
   }
 
   private func check(_ operation: Operation) throws(CommandError) {

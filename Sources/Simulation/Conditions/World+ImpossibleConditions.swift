@@ -75,6 +75,7 @@ extension RequiredSettings {
       guard quantity == .view || quantity == .changing, relation != .atMost else { return nil }
       self.init(of: .view(View(threshold), scope))
     case .timer(_, .idle): self.init(displayName: "idle timer", feature: .idleProposals)
+    case .timer(_, .rotate): self.init(displayName: "rotate timer", feature: .regularViewChanges)
     case .timer(_, .keyRefresh): self.init(displayName: "key-refresh timer", feature: .keyRefresh)
     // Linearizability needs no particular protocol, because it depends only on what clients
     // observe.

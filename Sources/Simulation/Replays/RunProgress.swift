@@ -11,6 +11,8 @@ package struct RunProgress: Sendable {
   package private(set) var firstView, view: View
   /// The views that view changes have started since the period began.
   package private(set) var viewStarts: [(view: View, event: TraceEvent)] = []
+  /// Includes those from before the period, because it can begin during one.
+  package var regularChanges: RegularViewChanges = RegularViewChanges()
   /// The step of the latest command, result or execution of a followed request.
   package private(set) var lastAdvance: (step: Int, time: Instant)
   /// The first of the violations with the highest severity.
@@ -25,6 +27,21 @@ package struct RunProgress: Sendable {
     view = world.clusterView.enteredView ?? View(0)
     (firstView, lastAdvance) = (view, (world.step, world.now))
     violation = world.violations.min { $0.invariant.severity > $1.invariant.severity }
+  }
+
+  /// The views of the period, started or not, that regular view changes have led to.
+  package var regularViews: [View] { regularChanges.views.filter { $0 > firstView && $0 <= view } }
+
+  /// The views that have started because the one before had failed.
+  package var viewStartsAfterFailure: [(view: View, event: TraceEvent)] {
+    viewStarts.filter { !regularChanges.leadTo($0.view) }
+  }
+
+  /// The period's first view that no regular view change has ended.
+  package var firstViewThatMayFail: View {
+    var candidate: View = firstView
+    while regularChanges.leadTo(candidate.next) { candidate = candidate.next }
+    return candidate
   }
 
   /// Adds the events of the step that led to `world`.
@@ -51,6 +68,9 @@ package struct RunProgress: Sendable {
         } else {
           viewStarts.append((view, event))
         }
+      case .observed(.replica(let id), .held(let result))
+      where world.settings.rotationInterval != nil:
+        regularChanges.add(result, at: id, in: world)
       case .observed(.replica(let id), let observation) where !world.isFaulty(id):
         add(observation, event)
       default: break

@@ -8,7 +8,8 @@ package struct RoundEvent: Sendable {
     case request, requestArrival, relay, repeatedReply, resend, checkpoint, proposal
     case acceptance, tentativeExecution, prepared, committed, skipped, executed, read, fetch,
       transfer
-    case viewChangeVote, join, timeout, viewEntry, newView, epoch, result, command
+    case viewChangeVote, join, regularViewChange, timeout, viewEntry, newView, epoch, result,
+      command
 
     /// Whether the event is a phase of one sequence number.
     package var isPhase: Bool { (Self.proposal ... .executed).contains(self) }
@@ -49,7 +50,7 @@ package struct RoundEvent: Sendable {
       case .prepared, .tentativeExecution: .prepared
       case .committed, .skipped, .executed, .read: .execution
       case .result: .result
-      case .timeout, .join: .viewChange
+      case .timeout, .regularViewChange, .join: .viewChange
       case .viewChangeVote: .viewChangeVote
       case .newView: .newView
       case .checkpoint: .checkpoint

@@ -232,10 +232,11 @@ struct RoundEventReader {
       }
       return make(leads(view) ? .newView : .viewEntry, view: view)
     case (.view(let view, false, _), _):
-      let hasTimedOut: Bool = trace.contains {
-        $0.kind.unwrappingTwin == .timerFired(node, .viewChange)
+      func hasFired(_ timer: TimerName) -> Bool {
+        trace.contains { $0.kind.unwrappingTwin == .timerFired(node, timer) }
       }
-      return make(hasTimedOut ? .timeout : .join, view: view)
+      if hasFired(.rotate) { return make(.regularViewChange, view: view) }
+      return make(hasFired(.viewChange) ? .timeout : .join, view: view)
     case (.epoch(let members), .replica): return make(.epoch, view: View(0, in: members.epoch))
     case (.accepted(let timestamp, _, _), .client(let id)):
       return make(.result, request: RequestName(id, timestamp))

@@ -61,7 +61,7 @@ struct Soak: ParsableCommand {
 
   @Flag(
     help:
-      "Also test the optional features, such as reconfiguration, MACs and fast reads, with message loss aimed at one replica."
+      "Also test the optional features, such as reconfiguration, MACs, fast reads and regular view changes, with message loss aimed at one replica."
   )
   var mixed: Bool = false
 

@@ -320,6 +320,7 @@ extension Replica {
     viewChangeTimer = nil
     resendTimerToken = nil
     idleTimerToken = nil
+    rotation.value.timerToken = nil
     bufferedMessages.removeAll()
     if !isActive, let ownViewChange = viewChangeToResend {
       effects.append(.broadcast(ownViewChange))

@@ -42,7 +42,8 @@ extension StartTab {
       .replicas, .checkpointInterval, .logSize, .proposalWindow, .batch, .timeout, .clientTimeout,
       .clients,
       .seed,
-      .latency, .primaries, .idle, .spare, .outstanding, .order, .maxPrepareDelay, .clock, .skew,
+      .latency, .primaries, .idle, .rotate, .spare, .outstanding, .order, .maxPrepareDelay, .clock,
+      .skew,
       .timerJitter, .scheme,
     ] + Setting.optimisations
 
