@@ -136,6 +136,20 @@ void ct_put_row(int32_t y, const CTCell *cells, int32_t count) {
   put_cells(y, start, line, length);
 }
 
+void ct_show_cursor(int32_t x, int32_t y) {
+  if (!terminal.running) return;
+  // While rows are drawn, ncurses may leave the cursor anywhere.
+  leaveok(stdscr, FALSE);
+  wmove(stdscr, y, x);
+  refresh_screen();
+  leaveok(stdscr, TRUE);
+  if (curs_set(1) != 1) spool_collect();
+}
+
+void ct_hide_cursor(void) {
+  if (terminal.running && curs_set(0) != 0) spool_collect();
+}
+
 void ct_clear(void) {
   if (!terminal.running) return;
   werase(stdscr);

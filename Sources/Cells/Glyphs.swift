@@ -125,7 +125,7 @@ extension Glyphs {
     held: "■", dashedHorizontal: "╌", dashedVertical: "┆",
     running: "►", paused: "■", currentPosition: "●", bullet: "•",
     notEqualSign: "≠",
-    ellipsis: "…", cursor: "█", marginBar: "▌", barFilled: "█", barUnfilled: "░")
+    ellipsis: "…", cursor: "_", marginBar: "▌", barFilled: "█", barUnfilled: "░")
 
   /// The glyphs for terminals that cannot show Unicode reliably.
   package static let ascii = Glyphs(

@@ -30,6 +30,8 @@ package struct Emphasis: OptionSet, Hashable, Sendable {
   package static let underline = Emphasis(rawValue: 4)
   /// Marks recently changed content, which keeps its colours and is drawn with ``underline``.
   package static let recentlyChanged = Emphasis(rawValue: 8)
+  /// Marks the cell at which typed text is inserted; it does not change the cell's appearance.
+  package static let caret: Emphasis = Emphasis(rawValue: 16)
 }
 
 /// The appearance of a cell: a role, which the theme maps to colours, and any extra emphasis.

@@ -88,7 +88,7 @@ package struct Theme: Hashable, Sendable {
     result.emphasis.formUnion(style.emphasis)
     result.emphasis.remove(.reverse)
     result.emphasis.formUnion(reverseVideoFlag)
-    result.emphasis.remove(.recentlyChanged)
+    result.emphasis.subtract([.recentlyChanged, .caret])
     return result
   }
 }

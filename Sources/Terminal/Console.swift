@@ -112,11 +112,14 @@ extension Console {
     let previousFrame =
       displayedFrame?.theme == theme && displayedFrame?.buffer.size == buffer.size
       ? displayedFrame : nil
+    let caret: Position? = buffer.caret
+    if caret == nil { ct_hide_cursor() }
     for y in 0..<buffer.size.rows {
       let cells = buffer.row(y)
       if let previousFrame, previousFrame.buffer.row(y) == cells { continue }
       send(cells, theme: theme, row: y)
     }
+    if let caret { ct_show_cursor(Int32(caret.x), Int32(caret.y)) }
     displayedFrame = ct_flush() ? Frame(buffer: buffer, theme: theme) : nil
   }
 

@@ -99,6 +99,9 @@ void ct_clear(void);
 // Draws cells in row `y`, starting at the left edge. The output is buffered until ct_flush, unless
 // memory runs out.
 void ct_put_row(int32_t y, const CTCell *_Nullable cells, int32_t count);
+// Shows the cursor in this cell. Call it after the rows of a frame, because drawing moves the cursor.
+void ct_show_cursor(int32_t x, int32_t y);
+void ct_hide_cursor(void);
 // Sends the changes drawn since the last flush. Returns false if the terminal does not accept them.
 // The screen's contents are then unknown, and ct_take_events reports when to redraw.
 bool ct_flush(void);

@@ -72,6 +72,8 @@ private func auxiliaryParts(_ scene: Scene, _ body: BodyLayout) -> [ScreenPart] 
 
 private func overlayPart(_ model: Model, _ scene: Scene, in region: Region) -> ScreenPart {
   ScreenPart("window", region, isOverlay: true, hitTest: { _ in .window }) {
+    // A tab's search field gets no keys while it is covered.
+    $0.caret = nil
     if let window = model.window { return window.draw(&$0, region, scene) }
     PromptDrawing(model, scene).drawPrompt(&$0, region)
   }

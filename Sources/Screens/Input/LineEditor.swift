@@ -79,11 +79,13 @@ struct LineEditor: Hashable, Sendable {
   }
 
   /// Returns the line with its cursor, scrolled to fit in `columns`.
+  ///
+  /// The cursor is no block, which the terminal's own cursor would invert.
   func spans(columns: Int, _ glyphs: Glyphs, style: Style = .plain) -> [Span] {
     let (before, after): (String, String) = visibleText(columns: columns - 1)
     let cursor: Span =
-      after.first.map { Span(String($0), Style(style.role, .reverse)) }
-      ?? Span(String(glyphs.cursor), Style(.focus))
+      after.first.map { Span(String($0), Style(style.role, [.underline, .caret])) }
+      ?? Span(String(glyphs.cursor), Style(.focus, .caret))
     return [Span(before, style), cursor, Span(String(after.dropFirst()), style)]
   }
 }

@@ -9,6 +9,7 @@ extension Model {
   ///
   /// The model holds all state that is needed to draw the next frame.
   package mutating func update(_ input: Input) -> UpdateEffect {
+    let input: Input = if case .key(let key) = input { .key(plainForm(of: key)) } else { input }
     let stateBeforeInput = stateSnapshot
     defer { refreshDerivedState(stateBeforeInput) }
     // Cancel the current step's animation, so that the user's input does not have to wait for it.
@@ -45,7 +46,7 @@ extension Model {
 
   /// In a line of text, Shift makes no difference to an arrow.
   private func withoutShiftInText(_ key: Key) -> Key {
-    guard isPromptOpen || window?.search != nil else { return key }
+    guard isEditingFreeText || window?.search != nil else { return key }
     return key == .shiftLeft ? .left : key == .shiftRight ? .right : key
   }
 

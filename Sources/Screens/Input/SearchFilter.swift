@@ -62,10 +62,17 @@ package struct SearchFilter: Hashable, Sendable {
 
   /// Returns a colon, the search text and a cursor symbol, for appending to a title.
   func titleSuffix(_ glyphs: Glyphs) -> String {
-    let (before, after): (String, String) = editor.visibleText(columns: 60)
+    let (before, after): (String, String) = visibleText
     let cursor: Unicode.Scalar = after.isEmpty ? glyphs.cursor : glyphs.marginBar
     return ": \(before)\(Character(cursor))\(after)".escapingControlCharacters
   }
+
+  /// Returns the caret's column in a title that has `titleSuffix` after `start`.
+  func caretColumn(after start: String) -> Int {
+    "\(start): \(visibleText.before)".escapingControlCharacters.columns
+  }
+
+  private var visibleText: (before: String, after: String) { editor.visibleText(columns: 60) }
 
   /// The message shown when no item matches the filter.
   var noMatchMessage: String {

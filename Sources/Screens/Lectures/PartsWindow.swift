@@ -17,7 +17,8 @@ struct PartsWindow: ListWindow {
     selectedItemIndex = max(min(number, parts.entries.count) - 1, 0)
   }
 
-  var receivesRawKeys: Bool { editor != nil }
+  var isEditingFreeText: Bool { editor != nil }
+  var receivesRawKeys: Bool { isEditingFreeText }
 
   func listContent(in scene: Scene) -> ListContent {
     let entries: [PartList.Entry] = scene.parts.entries

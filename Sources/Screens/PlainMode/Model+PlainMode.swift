@@ -29,7 +29,9 @@ extension Model {
     guard !TextLines.isBlankOrComment(line) || line.allSatisfy(\.isWhitespace) else { return .none }
     var line = TextNormalizer.normalized(line).replacing("\t", with: " ").escapingControlCharacters
       .trimmed
-    if isAnswerWithoutKeyword(line) { line = "answer \(line)" }
+    if isAnswerWithoutKeyword(line.withoutFullWidthForms) {
+      line = "answer \(line.withoutFullWidthForms)"
+    }
     if startsTask(line) { _ = perform(.next, [], printLine) }
     let startPosition: Moment = positionInHistory(ofStep: history.step)
     let effect: UpdateEffect = respond(to: line, printLine)
@@ -55,9 +57,12 @@ extension Model {
   /// Commands and queries that are specific to `--plain` mode are handled here. Other lines go to
   /// the general command prompt.
   mutating func respond(to line: String, _ printLine: (String) -> Void) -> UpdateEffect {
-    if reversesUndo(line) { return redoAndPrintPosition(printLine) }
-    let words: [String] = line.split(separator: " ").map { $0.lowercased() }
-    let arguments: [String] = line.split(separator: " ").dropFirst().map(String.init)
+    let plainLine: String = line.withoutFullWidthForms
+    if reversesUndo(plainLine) { return redoAndPrintPosition(printLine) }
+    let words: [String] = plainLine.split(separator: " ").map { $0.lowercased() }
+    // A file's name is taken as it is typed.
+    let source: String = PlainModeCommand(words) == .open ? line : plainLine
+    let arguments: [String] = source.split(separator: " ").dropFirst().map(String.init)
     // If the argument of `tab` is not a tab's name, try to read the line as an informal command.
     // For example, `tab 2` means `show network`.
     if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(stableName: name) == nil,

@@ -62,8 +62,10 @@ struct FaultListWindow: ListWindow {
           )
         ],
       ] : [[Span(filter.noMatchMessage)]]
+    let name: String = "Remove a fault"
     return ListContent(
-      title: "Remove a fault" + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs)),
+      title: name + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs)),
+      caretColumn: filter.caretColumn(after: name),
       lines: matchingFaults.enumerated().map {
         ListContent.Line(
           spans: [

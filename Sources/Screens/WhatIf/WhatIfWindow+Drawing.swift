@@ -28,10 +28,12 @@ extension WhatIfWindow {
       case .action: ["Enter: apply  "]
       default: (hints + [""]).map { "Enter: apply  " + $0 }
       }
+    let name: String = "What if"
     return ListContent(
-      title: "What if"
+      title: name
         + (filter.isEmpty ? " (type a few letters to search)" : filter.titleSuffix(scene.glyphs))
         + (listing.unreadWordsRemark == nil ? "" : " (partial matches)"),
+      caretColumn: filter.caretColumn(after: name),
       lines: lines, selectedIndex: selectedItemIndex, detail: detail(scene, width),
       keyHints: firstFitting(
         width - 2, keyHints.map { scene.asciiIfNeeded("\($0)Esc: close") }),

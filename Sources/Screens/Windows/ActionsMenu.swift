@@ -77,9 +77,11 @@ struct ActionsMenu: ListWindow {
     let width: Int = (shortcutLabels.map(\.columns).max() ?? 0) + 2
     let commands: [Command] =
       menuActions.indices.contains(selectedItemIndex) ? menuActions[selectedItemIndex].commands : []
+    let name: String =
+      selectedItemName.sentenceCased + (scene.selectedCell.map { " at \($0.label)" } ?? "")
     return ListContent(
-      title: selectedItemName.sentenceCased + (scene.selectedCell.map { " at \($0.label)" } ?? "")
-        + (filter?.titleSuffix(scene.glyphs) ?? ""),
+      title: name + (filter?.titleSuffix(scene.glyphs) ?? ""),
+      caretColumn: filter?.caretColumn(after: name),
       lines: menuActions.indices.map {
         ListContent.Line(
           spans: [

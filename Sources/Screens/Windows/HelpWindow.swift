@@ -9,8 +9,12 @@ struct HelpWindow: ScrollingWindow {
   var search: SearchFilter? { filter }
   var keyHints: String { "type to search  " + (filter.isEmpty ? "Tab: next section  " : "") }
 
+  var caretColumn: Int? { filter.caretColumn(after: Self.name) }
+
+  private static let name: String = "Keys and legend"
+
   func title(in scene: Scene) -> String {
-    "Keys and legend" + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs))
+    Self.name + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs))
   }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {

@@ -10,6 +10,8 @@ struct ListContent {
   }
 
   let title: String
+  /// The caret's column in the title, if the list can be searched.
+  var caretColumn: Int?
   let lines: [Line]
   let selectedIndex: Int
   /// The explanation of the selected item, which is wrapped to the window's width.
@@ -72,7 +74,8 @@ extension ListWindow {
     let listContent: ListContent = listContent(in: scene)
     let layout: ListWindowLayout = ListWindowLayout(listContent, in: region)
     let innerRegion: Region = scene.drawFrame(
-      &buffer, layout.windowRegion, listContent.title, keys: listContent.keyHints)
+      &buffer, layout.windowRegion, listContent.title, keys: listContent.keyHints,
+      caretColumn: listContent.caretColumn)
     scene.drawList(&buffer, layout.list, selected: listContent.selectedLine) {
       listContent.lines[$0].spans
     }

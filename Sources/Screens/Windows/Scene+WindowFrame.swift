@@ -5,9 +5,11 @@ internal import PBFT
 extension Scene {
   /// Draws an empty window with its title and key hints, and returns the region inside the border.
   ///
-  /// The border also warns about disabled rules if there is room.
+  /// The border also warns about disabled rules if there is room. A title with search text
+  /// has a `caretColumn`.
   func drawFrame(
-    _ buffer: inout CellBuffer, _ area: Region, _ title: String, keys: String
+    _ buffer: inout CellBuffer, _ area: Region, _ title: String, keys: String,
+    caretColumn: Int? = nil
   ) -> Region {
     buffer.fill(area)
     let innerRegion = buffer.drawBox(
@@ -23,6 +25,9 @@ extension Scene {
       endingAt: area.endX - 2,
       y: area.endY - 1,
       maxWidth: area.columns - 4, ellipsis: glyphs.ellipsis)
+    if let caretColumn {
+      buffer.caret = Position(x: min(area.x + 3 + caretColumn, area.endX - 3), y: area.y)
+    }
     return innerRegion
   }
 

@@ -10,17 +10,21 @@ protocol ScrollingWindow: Window {
   func lines(for region: Region, _ scene: Scene) -> [[Span]]
   /// The keyboard shortcuts specific to this window, shown in its bottom border.
   var keyHints: String { get }
+  /// The caret's column in the title, if the text can be searched.
+  var caretColumn: Int? { get }
 }
 
 extension ScrollingWindow {
   var keyHints: String { "" }
+  var caretColumn: Int? { nil }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
     let (area, wrappedLines, maxScroll) = windowLayout(region, lines(for: region, scene))
     let moreIndicator: String =
       scrollOffset < maxScroll ? "\(text(scene.glyphs.arrowDown)) more  " : ""
     let innerRegion: Region = scene.drawFrame(
-      &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints)Esc: close")
+      &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints)Esc: close",
+      caretColumn: caretColumn)
     scene.putLines(
       &buffer, Array(wrappedLines.dropFirst(min(scrollOffset, maxScroll))),
       in: innerRegion.inset(horizontally: 1))

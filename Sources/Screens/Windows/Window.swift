@@ -20,6 +20,8 @@ protocol Window: Sendable {
   /// If false, a custom shortcut from the user's settings is first translated to the default key
   /// for the same action.
   var receivesRawKeys: Bool { get }
+  /// Whether the window takes any character as text, in any script.
+  var isEditingFreeText: Bool { get }
   /// The search text that filters the window's list.
   ///
   /// The value is nil if the window treats typed letters as shortcuts instead.
@@ -49,6 +51,7 @@ extension Window {
   var showsSelectedReplica: Bool { false }
   var showsCurrentStep: Bool { false }
   var receivesRawKeys: Bool { false }
+  var isEditingFreeText: Bool { false }
   var search: SearchFilter? { nil }
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool { false }
   func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [] }

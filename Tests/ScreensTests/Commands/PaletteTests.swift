@@ -27,7 +27,7 @@ import Testing
     driver.press(.down)
     #expect(driver.shows("crash R2"))
     driver.press(.tab)
-    #expect(driver.shows(": crash R2█"))
+    #expect(driver.shows(": crash R2_"))
     driver.press(.enter)
     #expect(driver.shows("R2 ✗ CRASHED"))
   }

@@ -38,13 +38,13 @@ import Testing
     var driver = try driver()
     driver.type(":note \"主é👨‍👩‍👧‍👦")
     driver.press(.character("e"), .character("\u{301}"))
-    #expect(driver.shows(": note \"主é👨‍👩‍👧‍👦é█"))
+    #expect(driver.shows(": note \"主é👨‍👩‍👧‍👦é_"))
     for remainingText in ["主é👨‍👩‍👧‍👦", "主é", "主", ""] {
       driver.press(.backspace)
-      #expect(driver.shows(": note \"\(remainingText)█"))
+      #expect(driver.shows(": note \"\(remainingText)_"))
     }
     driver.type(String(repeating: "节点", count: 50) + "尾")
-    #expect(driver.shows("节点节点尾█"))
+    #expect(driver.shows("节点节点尾_"))
     driver.press(.enter)
     #expect(driver.model.overlay == nil)
   }

@@ -116,7 +116,7 @@ import Testing
   ) throws {
     var driver = try ScreenDriver("")
     driver.press(.character("1"), .character("b"), key)
-    #expect(driver.shows(": crash R1█"))
+    #expect(driver.shows(": crash R1_"))
   }
 
   @Test func `it finds lessons and the demos of rules`() throws {

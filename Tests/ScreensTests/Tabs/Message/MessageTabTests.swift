@@ -118,7 +118,7 @@ import Testing
     #expect(driver.shows("This copy was altered by hand (n 2)"))
     // Edit the suggested command to use another value.
     driver.press(.enter, .enter, .character(":"))
-    #expect(driver.shows(": alter #\(id) view 1█"))
+    #expect(driver.shows(": alter #\(id) view 1_"))
     driver.press(.backspace)
     driver.type("3")
     driver.press(.enter)

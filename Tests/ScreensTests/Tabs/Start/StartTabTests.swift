@@ -93,7 +93,7 @@ import Testing
     driver.press(.character("S"))
     #expect(driver.shows("No scenarios were found") && driver.shows("►n "))
     driver.press(.character("/"))
-    #expect(driver.shows(": open █"))
+    #expect(driver.shows(": open _"))
   }
 
   @Test func `edited settings are used to start the new cluster`() throws {
@@ -109,7 +109,7 @@ import Testing
     driver.goToRow("latency")
     driver.press(.enter)
     driver.type("20ms..300ms")
-    #expect(driver.shows("other value: 20ms..300ms█"))
+    #expect(driver.shows("other value: 20ms..300ms_"))
     driver.press(.enter)
     driver.goToRow("Start the new cluster")
     #expect(driver.shows("Start the new cluster with n=7 K=2 L=10 "))
