@@ -233,6 +233,10 @@ struct InputDecoder {
 
   private mutating func handleControlSequenceByte(_ byte: UInt8, _ parameters: [UInt8]) {
     switch byte {
+    // With Shift, rxvt ends the sequences of Home, Delete and the like in `$` instead of `~`.
+    case UInt8(ascii: "$") where parameters.count == 1:
+      state = .text
+      handleControlSequence(UInt8(ascii: "~"), parameters)
     case 0x20..<0x40:
       state =
         parameters.count < Self.maxSequenceLength ? .controlSequence(parameters + [byte]) : .text
@@ -268,6 +272,8 @@ struct InputDecoder {
       awaitsSymbolWidth = false
       // The symbol was drawn in column 1.
       if numbers[1] > 2 { inputs.append(.wideSymbols) }
+    case (UInt8(ascii: "a")...UInt8(ascii: "d"), _) where parameters.isEmpty:
+      queueKey(Key(shiftedArrow: finalByte))
     default: queueKey(Key(control: finalByte, numbers))
     }
   }

@@ -33,7 +33,21 @@ extension Key {
     switch byte {
     case UInt8(ascii: "M"): self = .enter
     case UInt8(ascii: "P")...UInt8(ascii: "S"): self = .function(Int(byte) - 79)
+    // rxvt sends these for Ctrl and an arrow.
+    case UInt8(ascii: "c"): self = .wordRight
+    case UInt8(ascii: "d"): self = .wordLeft
     default: self.init(letter: byte)
+    }
+  }
+
+  /// Creates the key for a lower-case letter after `ESC [`, which is Shift and an arrow in rxvt.
+  init?(shiftedArrow byte: UInt8) {
+    switch byte {
+    case UInt8(ascii: "a"): self = .up
+    case UInt8(ascii: "b"): self = .down
+    case UInt8(ascii: "c"): self = .shiftRight
+    case UInt8(ascii: "d"): self = .shiftLeft
+    default: return nil
     }
   }
 

@@ -58,7 +58,10 @@ extension Parser {
       }
       skip()
       if settingTokens.contains(where: { Setting(named: $0.text) == setting }) {
-        throw parseError("\(setting.keyword) is set twice", at: token)
+        // Names ignore case, whereas §4.3 of the paper has a k that is not the checkpoint interval.
+        let advice: String =
+          setting == .checkpointInterval ? "; the paper's k, the log size, is L here" : ""
+        throw parseError("\(setting.keyword) is set twice" + advice, at: token)
       }
       settingTokens.append(token)
       let replicationProtocol = configuration.settings.protocol

@@ -93,13 +93,17 @@ func xdgFolder(
 ) -> String? {
   // The XDG specification requires relative paths to be ignored.
   if let folder = environment[variable], folder.hasPrefix("/") { return folder + "/pbftscope" }
-  guard let home = environment["HOME"], home.hasPrefix("/") else { return nil }
-  return "\(home)/\(fallback)/pbftscope"
+  return homeFolder(environment).map { "\($0)/\(fallback)/pbftscope" }
+}
+
+/// Returns the folder that `HOME` names; nil unless that is an absolute path.
+func homeFolder(_ environment: [String: String]) -> String? {
+  environment["HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil }
 }
 
 /// Returns the path with the home folder abbreviated to `~`.
 func shortPath(_ path: String, _ environment: [String: String]) -> String {
-  guard let home = environment["HOME"], home.count > 1, path.hasPrefix(home + "/") else {
+  guard let home = homeFolder(environment), home.count > 1, path.hasPrefix(home + "/") else {
     return path
   }
   return "~" + path.dropFirst(home.count)

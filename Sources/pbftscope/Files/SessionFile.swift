@@ -179,7 +179,9 @@ extension Model {
 extension SessionFile {
   /// Returns the absolute path of a file, with a leading `~/` expanded and symbolic links resolved.
   static func absolutePath(of path: String) -> String {
-    let home = FileManager.default.homeDirectoryForCurrentUser.path
+    let home: String =
+      homeFolder(ProcessInfo.processInfo.environment)
+      ?? FileManager.default.homeDirectoryForCurrentUser.path
     let expandedPath = path.hasPrefix("~/") ? home + path.dropFirst() : path
     return URL(fileURLWithPath: expandedPath).resolvingSymlinksInPath().path
   }

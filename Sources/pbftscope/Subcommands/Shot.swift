@@ -51,7 +51,7 @@ struct Shot: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Keys to press first, separated by spaces, such as \"2 y down\"."))
+      "Keys to press first, separated by spaces, such as \"2 y Down Enter\"."))
   var keys = ""
 
   @Option(
@@ -79,7 +79,7 @@ struct Shot: ParsableCommand {
     var model = try makeModel(loadedRun, theme)
     try seekToRequestedStep(&model)
     model.show(chosenTab ?? model.tab, at: size)
-    model = press(keys, in: model, on: loadedRun.scenario)
+    model = try press(keys, in: model, on: loadedRun.scenario)
     model.finishHistoryScans()
     let text = ScreenshotFile.text(of: model, size, format)
     guard let outputFile else { return try LineWriter.print(text: text.dropLast()) }
@@ -88,10 +88,13 @@ struct Shot: ParsableCommand {
   }
 
   /// Presses keys, which may open other sessions but write no file.
-  private func press(_ keys: [Key], in model: Model, on scenario: Scenario) -> Model {
+  private func press(_ keys: [Key], in model: Model, on scenario: Scenario) throws -> Model {
     var loop: EventLoop = EventLoop(
       model, on: scenario, journal: nil, maxSteps: History.defaultLimit)
     for key in keys {
+      if case .character(let symbol) = key, loop.model.isUnknownSymbol(key) {
+        throw unknownKeyError(String(symbol))
+      }
       var effect: UpdateEffect = loop.model.update(.key(key))
       while effect != .none {
         switch effect {
@@ -117,24 +120,15 @@ struct Shot: ParsableCommand {
 
   private func parseKeys() throws -> [Key] {
     try keys.split(separator: " ").map { word in
-      if word.count == 1, let character = word.first { return .character(character) }
-      let namedKey = Self.namedKeys.first { $0.name == word.lowercased() }?.key
-      guard let key = namedKey ?? Key(word: String(word)) else {
-        throw fail(
-          "--keys: there is no key \"\(word)\"; expected single characters, or "
-            + Self.namedKeys.map(\.name).joined(separator: ", ")
-            + ", or names such as F5 and Ctrl-L")
-      }
+      guard let key = Key(nameInManual: String(word)) else { throw unknownKeyError(String(word)) }
       return key
     }
   }
 
-  private static let namedKeys: [(name: String, key: Key)] = [
-    ("up", .up), ("down", .down), ("left", .left), ("right", .right), ("home", .home),
-    ("end", .end), ("pgup", .pageUp), ("pgdn", .pageDown), ("enter", .enter), ("esc", .escape),
-    ("tab", .tab), ("space", .character(" ")), ("backspace", .backspace), ("bksp", .backspace),
-    ("del", .delete), ("shift-left", .shiftLeft), ("shift-right", .shiftRight),
-  ]
+  private func unknownKeyError(_ name: String) -> any Error {
+    fail(
+      "--keys: there is no key \"\(name)\"; expected single characters, or \(Key.examplesOfNames)")
+  }
 
   /// Advances the run to the point to be shown.
   ///
