@@ -2,15 +2,21 @@ internal import Evidence
 internal import Language
 internal import PBFT
 
-/// Names the part of a VIEW-CHANGE that its sender has signed in the name of others.
+/// Names the part of a VIEW-CHANGE that its sender has signed in the name of others, or repeated.
 extension EventFormatter {
-  /// Returns a clause such as "R3 made the signatures of R0 and R1"; nil if all are genuine.
+  /// Returns a clause such as "R3 made the signatures of R0 and R1"; nil if all are genuine
+  /// and different.
   func forgery(among messages: [Message]) -> String? {
     let forged: [Message] = messages.filter { $0.impersonator != nil }
-    guard !forged.isEmpty else { return nil }
+    guard !forged.isEmpty else { return repetition(among: messages) }
     let signers: [ReplicaID] = forged.compactMap(\.impersonator)
     return
       "\(signers.names) made the \(forged.count == 1 ? "signature" : "signatures") of \(forged.map(\.author).names)"
+  }
+
+  private func repetition(among messages: [Message]) -> String? {
+    let repeated: Message? = messages.first { message in messages.count { $0 == message } > 1 }
+    return repeated.map { "\($0.author)'s \($0.kind.rawValue) is repeated" }
   }
 
   func forgery(in proof: PreparedProof) -> String? {

@@ -5,7 +5,12 @@ extension Alteration {
   /// The changes that `alter` can make to a message.
   package static let table: CommandTable<Alteration> = CommandTable(entryRecords + messageRecords)
   /// The changes to one entry in the set C, P, V or O of a view-change message.
-  fileprivate static let entryTable: CommandTable<Alteration> = CommandTable(entryRecords)
+  fileprivate static let entryTable: CommandTable<Alteration> = CommandTable(
+    entryRecords + [
+      Record("repeat-signer", help: "fill the certificate with copies of one signed message") {
+        .repeatedSigner
+      }
+    ])
 
   private typealias Record = CommandRecord<Alteration>
 

@@ -149,6 +149,7 @@ extension Alteration {
     case .result(let result): "result \(quotedIfNeeded(result))"
     case .withheld: "drop"
     case .repeated(let duration): "repeat \(duration.text)"
+    case .repeatedSigner: "repeat-signer"
     case .stale: "stale"
     case .corrupt: "corrupt"
     case .entry(let viewChangeSet, let entry, let entryAlteration):

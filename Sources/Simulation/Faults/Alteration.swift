@@ -34,6 +34,11 @@ public indirect enum Alteration: Hashable, Sendable {
   /// is signed again with the sender's key, even if another replica created it.
   case entry(ViewChangeSet, ViewChangeSet.Entry, Alteration)
 
+  /// `repeat-signer`: fills a certificate with copies of one signed message, only within ``entry(_:_:_:)``.
+  ///
+  /// In C and V, the entry replaces all others. In P, the certificate's first PREPARE does.
+  case repeatedSigner
+
   /// The keywords that start an alteration, in the order in which the help lists them.
   public static let keywords =
     Message.Field.allCases.map(\.rawValue) + [
@@ -42,7 +47,7 @@ public indirect enum Alteration: Hashable, Sendable {
 
   /// The keywords of the alterations that apply to one entry of a set (C, P, V or O) in a
   /// VIEW-CHANGE or NEW-VIEW.
-  public static let entryKeywords = ["view", "n", "digest", "sender", "drop"]
+  public static let entryKeywords = ["view", "n", "digest", "sender", "drop", "repeat-signer"]
 
   /// The message field that this alteration changes, if any.
   public var field: Message.Field? {
@@ -52,7 +57,7 @@ public indirect enum Alteration: Hashable, Sendable {
     case .digest: .digest
     case .sender: .sender
     case .result: .result
-    case .withheld, .repeated, .stale, .corrupt, .entry: nil
+    case .withheld, .repeated, .stale, .corrupt, .entry, .repeatedSigner: nil
     }
   }
 }

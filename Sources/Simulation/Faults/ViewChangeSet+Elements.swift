@@ -9,6 +9,15 @@ protocol ViewChangeElement {
   ///
   /// A nil `change` leaves the contents as they are.
   func altered(_ change: Message.Change?, by key: Signer) -> Self
+  /// Returns the set with one signed message of `entry` in place of the other signers' messages.
+  static func repeatingSigner(of entry: ViewChangeSet.Entry, in elements: [Self]) -> [Self]
+}
+
+extension ViewChangeElement {
+  static func repeatingSigner(of entry: ViewChangeSet.Entry, in elements: [Self]) -> [Self] {
+    guard let repeated = elements.first(where: { $0.entryID == entry }) else { return elements }
+    return Array(repeating: repeated, count: elements.count)
+  }
 }
 
 extension Checkpoint: ViewChangeElement {
@@ -23,6 +32,15 @@ extension PreparedProof: ViewChangeElement {
     PreparedProof(
       prePrepare: prePrepare.altered(change, by: key),
       prepares: prepares.map { $0.altered(change, by: key) })
+  }
+
+  static func repeatingSigner(of entry: ViewChangeSet.Entry, in elements: [Self]) -> [Self] {
+    elements.map { proof in
+      guard proof.entryID == entry, let repeated = proof.prepares.first else { return proof }
+      return PreparedProof(
+        prePrepare: proof.prePrepare,
+        prepares: Array(repeating: repeated, count: proof.prepares.count))
+    }
   }
 }
 

@@ -8,6 +8,7 @@ extension World {
     // The network can corrupt any message, so the sender need not be faulty.
     if alteration == .corrupt { return }
     try checkSenderIsFaulty(envelope)
+    if alteration == .repeatedSigner { throw Self.noCertificateError }
     if case .repeated(let delay) = alteration {
       guard delay <= .seconds(3_600) else {
         throw CommandError(
@@ -31,6 +32,11 @@ extension World {
     if case .entry(let set, let entry, let entryAlteration) = alteration {
       try check(set, entry, entryAlteration, in: envelope.message)
     }
+  }
+
+  private static var noCertificateError: CommandError {
+    CommandError(
+      "there are no signers to repeat here", help: "use an entry of V or, without MACs, of C or P")
   }
 
   private func checkSenderIsFaulty(_ envelope: Envelope) throws(CommandError) {
@@ -89,7 +95,7 @@ extension World {
       let alteredMessage = message(
         envelope.message, with: set, entry, entryAlteration, by: signer(of: envelope))
       replaceInFlightMessage(slot, envelope, alteredMessage, alteration, &traceEvents)
-    case .view, .sequence, .digest, .sender, .result:
+    case .view, .sequence, .digest, .sender, .result, .repeatedSigner:
       guard let change = fieldChange(alteration) else {
         preconditionFailure("\(alteration) changes no field")
       }
@@ -122,7 +128,7 @@ extension World {
       return .digest(digest, batch)
     case .sender(let replica): return .sender(replica)
     case .result(let result): return .result(result)
-    case .withheld, .repeated, .stale, .corrupt, .entry: return nil
+    case .withheld, .repeated, .stale, .corrupt, .entry, .repeatedSigner: return nil
     }
   }
 
@@ -174,7 +180,10 @@ extension World {
         "with MACs, C contains no CHECKPOINT messages to alter",
         help: "use `invent-checkpoint`, or forge a VIEW-CHANGE with `stable n5 bogus`")
     }
-    guard entryAlteration == .withheld || entryAlteration.field != nil else {
+    let hasSigners: Bool = set == .v || set != .o && !settings.usesMACs
+    if entryAlteration == .repeatedSigner, !hasSigners { throw Self.noCertificateError }
+    guard [.withheld, .repeatedSigner].contains(entryAlteration) || entryAlteration.field != nil
+    else {
       throw CommandError(
         "this alteration does not apply to an entry of \(set.rawValue)",
         help: "drop the entry or alter one of its fields")
@@ -211,6 +220,9 @@ extension World {
       _ elements: [Element], in containingSet: ViewChangeSet
     ) -> [Element] {
       guard set == containingSet else { return elements }
+      if entryAlteration == .repeatedSigner {
+        return Element.repeatingSigner(of: entry, in: elements)
+      }
       return elements.compactMap { element in
         element.entryID == entry ? change.map { element.altered($0, by: key) } : element
       }

@@ -121,6 +121,8 @@ extension World {
         "The reply claims that the result is \(result). A client accepts a result only from "
           + "\(settings.voteRequirement(for: needsOnlyWeakQuorum ? .replies : .quorum)) matching replies."
       )
+    case .repeatedSigner:
+      return ("repeat a signer", "A certificate holds one signed message several times.")
     case .withheld: return ("withhold it", "\(from) never sends the message to \(to).")
     case .repeated(let duration):
       return (
