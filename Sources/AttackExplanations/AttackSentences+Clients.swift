@@ -45,7 +45,7 @@ extension AttackSentences {
   var waitingClientDescriptions: [String] {
     goal.atoms.compactMap { condition in
       guard case .accepted(let name, _) = condition,
-        let client = world.clients.first(where: {
+        let client = world.clients.flatMap(\.waitingForEachRequest).first(where: {
           $0.outstandingRequest.map(RequestName.init) == name
         })
       else { return nil }

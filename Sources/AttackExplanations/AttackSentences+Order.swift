@@ -10,7 +10,7 @@ extension AttackSentences {
   var setting: String {
     let start: World = replay.start
     let view: View = start.highestViews.requested
-    let pending: [String] = start.clients.compactMap(\.outstandingRequest).map {
+    let pending: [String] = start.clients.flatMap(\.unansweredRequests).map {
       "\($0.client)'s request \(label(of: $0))"
     }
     return

@@ -45,7 +45,7 @@ struct AttackSentences {
     let sent: [Request] = replay.events.compactMap {
       if case .observed(_, .requested(let request)) = $0.kind { request } else { nil }
     }
-    let request: Request? = (sent + replay.start.clients.compactMap(\.outstandingRequest)).first {
+    let request: Request? = (sent + replay.start.clients.flatMap(\.unansweredRequests)).first {
       Batch([$0]).digest == digest
     }
     return request.map { "\(RequestName($0))" } ?? formatter.phrase(for: digest)

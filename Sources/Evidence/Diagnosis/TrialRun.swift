@@ -187,7 +187,8 @@ extension PendingEvent {
 
 extension World {
   fileprivate func hasResult(_ name: RequestName) -> Bool {
-    clients[name.client.index].outstandingRequest.map { $0.timestamp > name.timestamp } ?? true
+    let client: Client = clients[name.client.index]
+    return client.outstandingRequest == nil || client.hasResult(for: name.timestamp)
   }
 
   fileprivate var longestLinkDelay: Duration {

@@ -27,7 +27,7 @@ package enum WaitGoal: Hashable, Sendable {
   func isMet(in world: World) -> Bool {
     switch self {
     case .result(let name):
-      world.clients[name.client.index].outstandingRequest?.timestamp != name.timestamp
+      world.clients[name.client.index].waiting(for: name.timestamp) == nil
     case .phase(let milestone, let n, let id):
       world.lastExecuted(of: id) >= n
         || milestone != .executed && world.hasReached(milestone, n, at: id)
@@ -74,7 +74,10 @@ extension World {
     guard !goal.isMet(in: self) else { return nil }
     var analyser: WaitAnalyser = WaitAnalyser(self)
     switch goal {
-    case .result(let name): return analyser.waitingRequest(of: clients[name.client.index])?.reason
+    case .result(let name):
+      // A request that is still queued waits for the oldest one.
+      let client: Client = clients[name.client.index]
+      return analyser.waitingRequest(of: client.waiting(for: name.timestamp) ?? client)?.reason
     case .phase(let milestone, let n, let id): return whyNot(milestone, n, at: id)
     case .stableCheckpoint(_, let id): return analyser.whyNotStable(analyser.pbftReplica(id)).first
     case .view(let view, let id):

@@ -26,8 +26,7 @@ extension World {
   /// The requests that clients have sent or queued, and that have no result yet.
   var pendingRequests: [RequestName] {
     clients.flatMap { client in
-      ([client.outstandingRequest].compactMap(\.self) + client.pipelinedRequests.map(\.request)).map
-      { RequestName($0) }
+      client.unansweredRequests.map { RequestName($0) }
         + client.queue.indices.map {
           RequestName(client.id, Timestamp(client.lastTimestamp.number + $0 + 1))
         }

@@ -36,7 +36,7 @@ extension QuorumTableBuilder {
       } else if let inFlightReply {
         voteStatus.markInFlight(inFlightReply)
       } else if !isReadOnlyRequest, let cachedReply = replica.state.replies[client.id],
-        cachedReply.timestamp >= name.timestamp
+        cachedReply.hasExecuted(name.timestamp)
       {
         voteStatus.state = .absent(isSent: true)
       }
@@ -53,7 +53,7 @@ extension QuorumTableBuilder {
         statuses[$0].state.isCounted && world.isFaulty(statuses[$0].sender) == isFaulty
       }
     }
-    let isAccepted = client.lastAcceptedReply.map { $0.timestamp >= name.timestamp } ?? false
+    let isAccepted: Bool = client.hasResult(for: name.timestamp)
     let fullReplies: [Reply] = sentReplies.compactMap { $0 }.filter { !$0.isDigest }
     let results: [String?] = sentReplies.map { reply in
       reply.flatMap { fullReplies.first(where: $0.hasSameResult)?.result }

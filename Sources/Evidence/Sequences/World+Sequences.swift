@@ -85,11 +85,13 @@ extension World {
       }
   }
 
-  /// Each client's oldest outstanding request or, for an idle client, its last completed request.
+  /// Each client's outstanding requests or, for an idle client, its last request.
   package var latestRequests: [RequestName] {
-    clients.compactMap { client in
-      client.outstandingRequest.map { RequestName($0) }
-        ?? client.lastAcceptedReply.map { RequestName(client.id, $0.timestamp) }
+    clients.flatMap { client -> [RequestName] in
+      guard client.outstandingRequest == nil else {
+        return client.unansweredRequests.map { RequestName($0) }
+      }
+      return client.lastAcceptedReply == nil ? [] : [RequestName(client.id, client.lastTimestamp)]
     }
   }
 

@@ -262,9 +262,9 @@ public struct WaitingRequest: Hashable, Sendable {
 }
 
 extension World {
-  /// Returns each client's outstanding request, with the reason why it has not completed.
+  /// Returns each client's outstanding requests, with the reasons why they have not completed.
   public func waitingRequests() -> [WaitingRequest] {
-    let waitingClients: [Client] = clients.filter { $0.outstandingRequest != nil }
+    let waitingClients: [Client] = clients.flatMap(\.waitingForEachRequest)
     return waitingClients.isEmpty
       ? [] : waitingClients.compactMap(WaitAnalyser(self).waitingRequest)
   }
@@ -281,14 +281,19 @@ extension World {
       default: .max
       }
     }
-    guard clients.count(where: { $0.outstandingRequest != nil }) > count else {
+    let waitingClients: [Client] = clients.flatMap(\.waitingForEachRequest)
+    guard waitingClients.count > count else {
       return waitingRequests().sorted { sortKey($0) < sortKey($1) }
     }
     let analyser: WaitAnalyser = WaitAnalyser(self)
     var briefAnalyser: WaitAnalyser = analyser
     briefAnalyser.explainsMissingVotes = false
-    return clients.compactMap(briefAnalyser.waitingRequest).sorted { sortKey($0) < sortKey($1) }
-      .prefix(count).compactMap { analyser.waitingRequest(of: clients[$0.request.client.index]) }
+    return waitingClients.compactMap(briefAnalyser.waitingRequest).sorted {
+      sortKey($0) < sortKey($1)
+    }
+    .prefix(count).compactMap {
+      clients[$0.request.client.index].waiting(for: $0.request.timestamp)
+    }.compactMap(analyser.waitingRequest)
   }
 
   /// Explains why sequence number `n` has not reached a milestone (phase) at a replica.

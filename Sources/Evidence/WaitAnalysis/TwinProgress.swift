@@ -34,7 +34,7 @@ extension World {
   }
 
   private func progress(of request: Request, at replica: Replica) -> TwinProgress.Progress {
-    if replica.state.replies[request.client]?.timestamp ?? Timestamp(0) >= request.timestamp {
+    if replica.state.replies.hasExecuted(request) {
       return .executed
     }
     let slot = replica.log.slots.last {

@@ -250,7 +250,9 @@ extension WaitAnalyser {
       hasCommittedAndExecuted(request, $0)
     }.map(\.id)
     if executors.contains(primary.id), world.isFaulty(primary.id) {
-      return whyNoResult(request, world.clients[request.client.index], finalExecutors: executors)
+      let client: Client = world.clients[request.client.index]
+      return whyNoResult(
+        request, client.waiting(for: request.timestamp) ?? client, finalExecutors: executors)
     }
     guard let (n, id) = mostAdvancedSlot(of: request, in: primary.view, among: [primary]) else {
       return nil

@@ -186,8 +186,8 @@ extension WaitAnalyser {
   /// Returns an unanswered client request that has not reached the primary, ignoring read-only
   /// requests.
   private func request(missedBy primary: Replica) -> Request? {
-    world.clients.lazy.filter { !$0.isReading }.compactMap(\.outstandingRequest).first { request in
-      primary.state.replies[request.client]?.timestamp ?? Timestamp(0) < request.timestamp
+    world.clients.lazy.filter { !$0.isReading }.flatMap(\.unansweredRequests).first { request in
+      !primary.state.replies.hasExecuted(request)
         && !primary.waitingRequests.contains { isSameRequest($0.request, request) }
     }
   }

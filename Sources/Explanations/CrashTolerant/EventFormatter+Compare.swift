@@ -28,7 +28,10 @@ extension EventFormatter {
     let names = world.machines.map { world.isCrashed($0) ? "\($0) (crashed)" : "\($0)" }
     let viewLabels = world.viewLabels(arrow: ">")
     let clientRemarks = world.clients.compactMap { client -> String? in
-      if let request = client.outstandingRequest { return "\(request) is waiting" }
+      let waiting: [String] = client.unansweredRequests.map(\.description)
+      if !waiting.isEmpty {
+        return "\(waiting.joinedAsList()) \(waiting.count == 1 ? "is" : "are") waiting"
+      }
       return client.lastAcceptedReply.map {
         "\(client.id)/\($0.timestamp.number) returned \(quotedIfNeeded($0.result))"
       }

@@ -109,7 +109,8 @@ package final class DiagnosisFormatter {
   /// Mentions the second copy of a Byzantine replica if it is further with the request than the first.
   func twinClauses(of wait: Wait) -> [String] {
     guard case .result(let name) = wait.goal,
-      let request = world.clients[name.client.index].outstandingRequest
+      let request = world.clients[name.client.index].waiting(for: name.timestamp)?
+        .outstandingRequest
     else { return [] }
     return world.twinProgress(with: request).map(formatter.sentence)
   }

@@ -46,7 +46,8 @@ extension Narrator {
       ? "so no two match yet" : "so \(matchingCount) of the \(requiredCount) needed match"
     switch (message, to) {
     case (.reply(let reply), .client(let id)):
-      let receivedReplies: [Reply] = world.clients[id.index].replies.filter {
+      let client: Client? = world.clients[id.index].waiting(for: reply.timestamp)
+      let receivedReplies: [Reply] = (client?.replies ?? []).filter {
         $0.timestamp == reply.timestamp
       }
       guard let conflictingReply = receivedReplies.first(where: { !$0.hasSameResult(as: reply) })

@@ -121,6 +121,7 @@ package final class Narrator {
   package func name(_ message: Message, sentBy sender: Principal) -> String {
     let messageName: String =
       (message.author == sender ? "" : "\(message.author)'s ") + message.kind.rawValue
+      + requestSuffix(of: message)
     if case .viewChangeAck(let ack) = message {
       return "\(messageName) for \(ack.subject)'s VIEW-CHANGE"
     }
@@ -135,6 +136,16 @@ package final class Narrator {
       return "\(messageName) for \(formatter.terms.view) \(view.name)"
     }
     return message.sequence.map { "\(messageName) for seq \($0.number)" } ?? messageName
+  }
+
+  /// Names the request of a REQUEST or REPLY, if its client can be waiting for several.
+  private func requestSuffix(of message: Message) -> String {
+    guard world.settings.maxOutstanding > 1 else { return "" }
+    return switch message {
+    case .request(let request): " \(RequestName(request))"
+    case .reply(let reply): " to \(RequestName(reply.client, reply.timestamp))"
+    default: ""
+    }
   }
 
   /// Returns clauses that describe a step's effects on a node.
@@ -343,8 +354,9 @@ package final class Narrator {
     case .command(.request(let client, let operation)):
       // The client has reached its limit of outstanding requests (one in §4.1), so this request is
       // queued.
+      let awaited: String = world.settings.maxOutstanding > 1 ? "an earlier" : "its previous"
       return [
-        "\(client) will ask to \(operation.phrase) once its previous request is answered",
+        "\(client) will ask to \(operation.phrase) once \(awaited) request is answered",
         "\(client) queues a request",
       ]
     case .command(.load(let interval?)):

@@ -118,6 +118,6 @@ extension Query {
     let clients: [Client] = world.clients.filter {
       self == .pendingRequests || self == .client($0.id)
     }
-    return .goals(clients.compactMap(\.outstandingRequest).map { .result(RequestName($0)) })
+    return .goals(clients.flatMap(\.unansweredRequests).map { .result(RequestName($0)) })
   }
 }

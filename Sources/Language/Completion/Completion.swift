@@ -35,7 +35,7 @@ package struct CompletionContext: Sendable {
 
   /// The requests that are waiting for a result.
   var requests: [String] {
-    world.clients.compactMap { $0.outstandingRequest.map { "\(RequestName($0))" } }
+    world.clients.flatMap(\.unansweredRequests).map { "\(RequestName($0))" }
   }
 
   /// Returns whether the condition can ever hold in this cluster.

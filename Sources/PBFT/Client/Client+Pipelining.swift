@@ -7,6 +7,36 @@ extension Client {
     public internal(set) var replies: [Reply] = []
   }
 
+  /// The requests that have been sent and have no result yet, oldest first.
+  package var unansweredRequests: [Request] {
+    guard let outstandingRequest else { return [] }
+    return [outstandingRequest] + pipelinedRequests.map(\.request)
+  }
+
+  /// Returns whether the client has accepted a result for this request, which it can before an
+  /// older request has one.
+  package func hasResult(for timestamp: Timestamp) -> Bool {
+    timestamp <= lastTimestamp && timestamp != outstandingRequest?.timestamp
+      && pipelinedRequestIndex(timestamp) == nil
+  }
+
+  /// Returns a copy, for observers, whose `outstandingRequest` and `replies` are those of this
+  /// timestamp; nil unless the client is waiting for it.
+  package func waiting(for timestamp: Timestamp) -> Client? {
+    if timestamp == outstandingRequest?.timestamp { return self }
+    guard let index = pipelinedRequestIndex(timestamp) else { return nil }
+    var copy: Client = self
+    copy.outstandingRequest = pipelinedRequests[index].request
+    copy.replies = pipelinedRequests[index].replies
+    copy.pipelinedRequests = []
+    return copy
+  }
+
+  /// One such copy for each unanswered request.
+  package var waitingForEachRequest: [Client] {
+    unansweredRequests.compactMap { waiting(for: $0.timestamp) }
+  }
+
   /// Sends further queued requests while an earlier request is outstanding.
   ///
   /// Outstanding requests must fit in a window of `maxOutstanding` consecutive timestamps, because

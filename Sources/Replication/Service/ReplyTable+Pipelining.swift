@@ -13,6 +13,14 @@ extension ReplyTable.Entry {
     timestamp <= self.timestamp || otherReplies.contains { $0.timestamp == timestamp }
   }
 
+  /// All the replies that are kept, oldest first.
+  package var storedReplies: [ReplyTable.StoredReply] {
+    // The timestamp is zero while only later requests than the client's first have executed.
+    let own: [ReplyTable.StoredReply] =
+      timestamp.number > 0 ? [.init(timestamp: timestamp, result: result)] : []
+    return (own + otherReplies).sorted { $0.timestamp < $1.timestamp }
+  }
+
   /// The stored reply to a request, if it is still kept.
   public func result(of timestamp: Timestamp) -> String? {
     timestamp == self.timestamp

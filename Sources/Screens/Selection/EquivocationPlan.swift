@@ -64,7 +64,7 @@ struct EquivocationPlan {
       return
     }
     let unproposedRequests: [Request?] = clients.map {
-      $0.outstandingRequest.flatMap { world.proposedDigest(of: $0) == nil ? $0 : nil }
+      $0.unansweredRequests.first { world.proposedDigest(of: $0) == nil }
     }
     let requestIDs: [RequestName] = zip(clients, unproposedRequests).map {
       RequestName($0.id, $1?.timestamp ?? $0.lastTimestamp.next)

@@ -134,7 +134,7 @@ struct CommandScript {
   private var plannedSequence: Int {
     world.clients.reduce(world.lastSequence.number) { n, client in
       n + client.queue.count
-        + (client.outstandingRequest.map { world.proposedDigest(of: $0) == nil ? 1 : 0 } ?? 0)
+        + client.unansweredRequests.count { world.proposedDigest(of: $0) == nil }
     }
   }
 }

@@ -252,8 +252,8 @@ struct BranchComparisonDrawing: Drawing {
   private func clientStatusLabel(_ client: ClientFacts) -> String {
     if let request = client.outstandingRequest {
       let retrySuffix = client.retryCount > 0 ? ", sent \(client.retryCount + 1)x" : ""
-      return "\(request) waiting\(retrySuffix)"
-        + (client.queuedCount > 0 ? " +\(client.queuedCount)" : "")
+      let laterCount: Int = client.pipelinedCount + client.queuedCount
+      return "\(request) waiting\(retrySuffix)" + (laterCount > 0 ? " +\(laterCount)" : "")
     }
     guard let acceptedTimestamp = client.acceptedTimestamp, let result = client.acceptedResult
     else {

@@ -99,8 +99,8 @@ struct StateDrawing: Drawing {
         placeholder: "none yet"),
       StateSection(
         "Last replies",
-        state.replies.entriesByClient.map { client, entry in
-          line("\(client)/\(entry.timestamp.number)", entry.result)
+        state.replies.entriesByClient.flatMap { client, entry in
+          entry.storedReplies.map { line("\(client)/\($0.timestamp.number)", $0.result) }
         }, placeholder: "none yet"),
     ]
   }

@@ -145,6 +145,8 @@ public struct ClientFacts: Hashable, Sendable {
   public let acceptedResult: String?
   /// The number of requests queued behind the outstanding one.
   public let queuedCount: Int
+  /// The number of unanswered requests that were sent after the outstanding one.
+  package let pipelinedCount: Int
 
   init(_ client: Client) {
     id = client.id
@@ -153,5 +155,6 @@ public struct ClientFacts: Hashable, Sendable {
     acceptedTimestamp = client.lastAcceptedReply?.timestamp
     acceptedResult = client.lastAcceptedReply?.result
     queuedCount = client.queue.count
+    pipelinedCount = client.pipelinedRequests.count
   }
 }

@@ -32,7 +32,7 @@ struct RoundScanner {
 
   init(from world: World) {
     (reader, lastEventTime) = (RoundEventReader(world), world.now)
-    waiting = world.clients.compactMap(\.outstandingRequest).map { (RequestName($0), nil) }
+    waiting = world.clients.flatMap(\.unansweredRequests).map { (RequestName($0), nil) }
     shortestWait = world.configuration.shortestWait.microseconds
   }
 

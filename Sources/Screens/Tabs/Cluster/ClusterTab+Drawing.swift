@@ -237,6 +237,9 @@ extension ClusterDrawing {
         Span(isLong ? "wants to \(request.operation.phrase), and has " : "", Style(.client)),
         Span(replyCountText(of: client)),
         Span(world.hasOnlyDigests(at: client) ? " digests only" : "", Style(.notice)),
+        Span(
+          client.pipelinedRequests.isEmpty ? "" : " +\(client.pipelinedRequests.count) sent", .muted
+        ),
         Span(client.queue.isEmpty ? "" : " +\(client.queue.count) queued", .muted),
       ]
   }

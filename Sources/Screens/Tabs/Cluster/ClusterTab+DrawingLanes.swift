@@ -94,6 +94,9 @@ extension ClusterDrawing {
     let statuses: [[Span]]
     if world.hasOnlyDigests(at: client) {
       statuses = ["has digests only", "has digests"].map { [Span($0, Style(.notice))] }
+    } else if !client.pipelinedRequests.isEmpty {
+      let count: Int = client.unansweredRequests.count
+      statuses = ["awaits \(count) results", "awaits \(count)"].map { [Span($0)] }
     } else if client.outstandingRequest != nil {
       let count: Int = world.replyVotes(at: client).receivedCount
       let replies: String = count == 1 ? "1 reply" : "\(count) replies"

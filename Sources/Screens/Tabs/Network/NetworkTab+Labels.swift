@@ -44,14 +44,22 @@ extension NetworkDrawing {
   var pointedClientLines: [[Span]] {
     world.clients.filter { scene.pointedItems.includes(node: .client($0.id)) }.compactMap {
       client in
-      guard let request = client.outstandingRequest else {
+      guard client.outstandingRequest != nil else {
         return client.lastAcceptedReply.map { "\(client.id) accepts \(quoted($0.result))" }
       }
-      let replies: [String] = client.replies.filter { $0.timestamp == request.timestamp }.map {
-        "\($0.isDigest ? "a digest" : quoted($0.result)) from \($0.replica)"
+      let texts: [String] = client.waitingForEachRequest.map {
+        repliesText(of: $0, namesRequest: !client.pipelinedRequests.isEmpty)
       }
-      return "\(client.id) is waiting, and has "
-        + (replies.isEmpty ? "no reply" : replies.joinedAsList())
+      return "\(client.id) is waiting, and has " + texts.joined(separator: "; ")
     }.map { [Span($0, Style(.client))] }
+  }
+
+  private func repliesText(of client: Client, namesRequest: Bool) -> String {
+    guard let request = client.outstandingRequest else { return "" }
+    let replies: [String] = client.replies.filter { $0.timestamp == request.timestamp }.map {
+      "\($0.isDigest ? "a digest" : quoted($0.result)) from \($0.replica)"
+    }
+    return (replies.isEmpty ? "no reply" : replies.joinedAsList())
+      + (namesRequest ? " for \(request)" : "")
   }
 }
