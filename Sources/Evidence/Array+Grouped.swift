@@ -1,6 +1,6 @@
 extension Array {
   /// Groups the elements by a key, in the order in which the keys first appear.
-  func grouped<Key: Hashable>(by key: (Element) -> Key) -> [[Element]] {
+  package func grouped<Key: Hashable>(by key: (Element) -> Key) -> [[Element]] {
     var indices: [Key: Int] = [:]
     var groups: [[Element]] = []
     for element in self {

@@ -41,7 +41,7 @@ package struct DeliveryFormatter: Sendable {
     switch messageCopy.status {
     case .onItsWay(let due):
       "The message is in flight from \(sentMessage.from) and arrives at \(due.roundedSecondsText) s."
-    case .held: "The message from \(sentMessage.from) is held back. Press w to release it."
+    case .held: "The message from \(sentMessage.from) is held back."
     case .lost(let lossReason):
       "\(recipient) never receives the message, which was lost at \(messageCopy.finalStatusTime?.roundedSecondsText ?? "") s "
         + "(\(formatter.lossExplanation(lossReason, sentMessage.from, messageCopy.to)))."

@@ -17,7 +17,7 @@ package indirect enum LessonLine: Hashable, Sendable {
   /// `omit R3 details`: leaves out parts of the screen until the next `omit` line.
   case omit([OmittedPart])
   /// `terminal "…"`: text about keys or tabs, which follows the narration except on web pages.
-  case terminalText(String)
+  case terminalText(String, inPlainMode: String? = nil)
   /// `point R1 prepared 1`: highlights an item on screen the next time that the lesson waits for
   /// the learner.
   ///
@@ -161,7 +161,8 @@ extension LessonLine {
     case .storedValues(let isOn): "values \(isOn ? "on" : "off")"
     case .omit(let parts):
       "omit " + (parts.isEmpty ? "nothing" : parts.map(\.text).joined(separator: " "))
-    case .terminalText(let text): "terminal \(quoted(text))"
+    case .terminalText(let text, let plainText):
+      "terminal \(quoted(text))" + (plainText.map { " plain \(quoted($0))" } ?? "")
     case .highlight(let target): "point \(target?.text ?? "off")"
     case .presenterNote(let text): "speaker \(quoted(text))"
     case .ask(let text): "ask \(quoted(text))"

@@ -3,7 +3,7 @@ package import PBFT
 /// A part of the screen that a lesson leaves out with `omit`, because it has not been explained yet
 /// or would give an answer away.
 ///
-/// Except for `neededVotes`, this affects only the Network tab.
+/// Except for `neededVotes`, this affects only the Network tab and plain mode.
 package enum OmittedPart: Hashable, Sendable {
   /// A replica or client, with its links and messages.
   case node(Principal)

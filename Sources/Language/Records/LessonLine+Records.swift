@@ -50,10 +50,15 @@ extension Scenario.Statement {
       "say", .text, help: "add text to the next stop",
       example: "say \"R1 has accepted the PRE-PREPARE.\"", as: Self.say),
     Record(
-      "terminal", .text, help: "add text about keys or tabs to the end of the next stop",
-      details: "Web pages leave it out.",
+      syntax: "terminal \"TEXT\" [plain \"TEXT\"]",
+      help: "add text about keys or tabs to the end of the next stop",
+      details: "Web pages leave it out, and plain mode prefers the second text.",
       example: "terminal \"Press c to crash the selected replica.\""
-    ) { .lesson(.terminalText($0)) },
+    ) {
+      .lesson(
+        .terminalText(
+          try $0.read(.text), inPlainMode: $0.consume("plain") ? try $0.read(.text) : nil))
+    },
     Record(
       "omit", Operand("PARTS") { try $0.omittedParts() },
       help: "leave out these parts of the screen until the next `omit`", example: "omit nothing"

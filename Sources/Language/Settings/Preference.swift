@@ -8,6 +8,8 @@ package enum Preference: Hashable, Sendable {
   case animation(Bool)
   /// `mouse off`: stops capturing the mouse, so that the terminal can use it to select text.
   case mouse(Bool)
+  /// `plain on`: reads commands and prints text instead of drawing a screen.
+  case plain(Bool)
   /// `pace x2`: sets the playback speed.
   case playbackSpeed(String)
   /// `key x drop`: binds a keyboard key to an action.
@@ -22,13 +24,14 @@ package enum Preference: Hashable, Sendable {
     case .ascii: "ascii"
     case .animation: "motion"
     case .mouse: "mouse"
+    case .plain: "plain"
     case .playbackSpeed: "pace"
     case .key: nil
     }
   }
 
   /// The keywords of all preferences, in the order in which error messages list them.
-  static let keywords = ["theme", "ascii", "motion", "mouse", "pace", "key"]
+  static let keywords = ["theme", "ascii", "motion", "mouse", "plain", "pace", "key"]
 }
 
 /// The parsed settings file.
@@ -88,6 +91,7 @@ extension Parser {
     case "ascii": return .ascii(try onOrOff())
     case "motion": return .animation(try onOrOff())
     case "mouse": return .mouse(try onOrOff())
+    case "plain": return .plain(try onOrOff())
     case "pace": return .playbackSpeed(try parseName("pace", among: names.playbackSpeeds))
     case "key":
       // Accept any kind of token, because keyboard keys such as `*` and `"` can be bound too.

@@ -32,7 +32,7 @@ package struct LessonOutline: Sendable {
     var player = ScenarioPlayer(scenario)
     try player.play()
     var lessonStops: [LessonStop] = []
-    let narrations: [String] = scenario.narrations(isForTerminal: true)
+    let narrations: [String] = scenario.narrations(for: .screen)
     var notes: [String] = []
     for (index, line) in scenario.lines.enumerated() {
       if case .lesson(.presenterNote(let text)) = line.statement { notes.append(text) }

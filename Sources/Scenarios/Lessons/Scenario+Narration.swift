@@ -2,6 +2,9 @@ package import Language
 package import Simulation
 
 extension Scenario {
+  /// Where a lesson is read, which decides what becomes of its `terminal` lines.
+  package enum Medium: Sendable { case screen, plainMode, webPage }
+
   /// The texts that teach something, without hints, solutions or wrong choices.
   package var searchableTexts: [String] {
     lines.compactMap { line in
@@ -25,14 +28,13 @@ extension Scenario {
   }
 
   /// Returns the text of each lesson stop, followed by the text at the scenario's end.
-  ///
-  /// The `terminal` lines, which name keys and tabs, are appended only if `isForTerminal`.
-  package func narrations(isForTerminal: Bool) -> [String] {
+  package func narrations(for medium: Medium) -> [String] {
     var stops: [(texts: [String], terminalTexts: [String])] = [([], [])]
     for line in lines {
       switch line.statement {
       case .say(let text), .lessonStop(let text?): stops[stops.count - 1].texts.append(text)
-      case .lesson(.terminalText(let text)) where isForTerminal:
+      case .lesson(.terminalText(let screenText, let plainText)) where medium != .webPage:
+        let text: String = medium == .plainMode ? plainText ?? screenText : screenText
         stops[stops.count - 1].terminalTexts.append(text)
       case .lesson(let line): stops[stops.count - 1].texts.append(line.caption ?? "")
       default: break

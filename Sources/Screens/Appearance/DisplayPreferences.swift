@@ -12,6 +12,8 @@ package struct DisplayPreferences: Sendable {
   package var isAnimated: Bool?
   /// Whether the program captures the mouse; if not, the mouse selects text in the terminal.
   package var capturesMouse: Bool?
+  /// Whether to use plain mode instead of the screen.
+  package var isPlain: Bool?
   /// The initial playback speed.
   package var playbackSpeed: Speed?
   /// The standard key bindings, with the user's changes applied.
@@ -34,6 +36,7 @@ package struct DisplayPreferences: Sendable {
       case .ascii(let isOn): isASCIIOnly = isOn
       case .animation(let isOn): isAnimated = isOn
       case .mouse(let isOn): capturesMouse = isOn
+      case .plain(let isOn): isPlain = isOn
       case .playbackSpeed(let speedLabel):
         playbackSpeed = Speed.allCases.first { $0.label == speedLabel }
       case .key(let keyName, let column, let action):

@@ -7,10 +7,16 @@ internal import Simulation
 
 /// Carries out the line that is entered at the prompt.
 extension Model {
+  /// Returns whether a line reads the open file again and keeps the place in it.
+  func reloadsFile(_ line: String) -> Bool {
+    // Outside lectures, plain mode's scripts rely on `reload` to start again.
+    let keepsPlace: Bool = !display.isPlainMode || parts.lecturePath != nil
+    return keepsPlace && line.trimmed.lowercased() == "reload" && pathToReload != nil
+  }
+
   mutating func execute(line: String) -> UpdateEffect {
     if reversesUndo(line) { return redo() }
-    // In plain mode, scripts rely on `reload` to start again.
-    if !display.isPlainMode, line.trimmed.lowercased() == "reload", pathToReload != nil {
+    if reloadsFile(line) {
       // An error is in the file, so there is nothing to correct at the prompt.
       overlay = nil
       return .reload

@@ -74,7 +74,7 @@ struct LessonDrawing: Drawing {
   ///
   /// If the stop has no narration, the text is that of the current question.
   func narrationText(at stop: Int, of lesson: Lesson) -> String {
-    let narration: String = lesson.narrations[stop]
+    let narration: String = lesson.narration(at: stop, on: display)
     return (narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration)
       + (display.isPlainMode ? highlightDescription : "")
   }

@@ -32,7 +32,7 @@ package struct Lesson: Sendable {
   /// the lesson starts from the beginning.
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
-    narrations = scenario.narrations(isForTerminal: true)
+    narrations = scenario.narrations(for: .screen)
     hasAnswers = scenario.statements.contains(where: \.isAnswer)
     hasText = narrations.contains { !$0.isEmpty }
     stopLineIndices = scenario.lessonStopLineIndices

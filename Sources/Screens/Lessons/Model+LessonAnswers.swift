@@ -76,7 +76,7 @@ extension Model {
     var answer: PlayedAnswer = PlayedAnswer(shownOutcome, from: start, in: self)
     answer.lessonStop = stop
     if !playsRounds { answer.stops.removeSubrange(1..<answer.stops.count - 1) }
-    var opening: String = lesson.narrations[stop]
+    var opening: String = lesson.narration(at: stop, on: display)
     if opening.isEmpty, playsRounds {
       opening =
         question.words.isEmpty

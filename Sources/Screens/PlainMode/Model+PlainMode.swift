@@ -63,6 +63,7 @@ extension Model {
     // A file's name is taken as it is typed.
     let source: String = PlainModeCommand(words) == .open ? line : plainLine
     let arguments: [String] = source.split(separator: " ").dropFirst().map(String.init)
+    if reloadsFile(plainLine) { return .reload }
     // If the argument of `tab` is not a tab's name, try to read the line as an informal command.
     // For example, `tab 2` means `show network`.
     if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(stableName: name) == nil,
@@ -145,6 +146,7 @@ extension Model {
       output("press Enter to run the next event")
     }
     output("type `help` to list the commands or `quit` to quit")
+    guard !lessonOmitsSteps else { return }
     for line in plainModeModel.commentary.statusReportLines { output(line) }
   }
 
@@ -211,6 +213,7 @@ extension Model {
   /// Prints the events of the given steps, unless the user interrupts.
   private func printSteps(_ steps: ClosedRange<Int>, _ printLine: (String) -> Void) {
     let formatter: EventFormatter = exactTimeFormatter
+    let omitsVoteCounts: Bool = currentLessonDisplay.omittedParts.contains(.neededVotes)
     var nextStep = steps.lowerBound
     var recentSteps: [[TraceEvent]] = history.traceEvents(
       in: (nextStep - History.maxLookbackSteps)...(nextStep - 1))
@@ -229,8 +232,11 @@ extension Model {
         } else if let first = events.first {
           if recentSteps.count > History.maxLookbackSteps { recentSteps.removeFirst() }
           recentSteps.append(events)
+          // The shortest sentence gives no reason, and so no number of votes.
+          let sentences: [String] = Narrator(world).sentences(forLastOf: recentSteps[...])
+          let sentence: String = sentences[omitsVoteCounts ? sentences.count - 1 : 0]
           printLine(
-            "step \(first.step), \(first.time.roundedSecondsText) s: \(Narrator(world).sentences(forLastOf: recentSteps[...])[0])"
+            "step \(first.step), \(first.time.roundedSecondsText) s: \(sentence)"
           )
         }
       }

@@ -22,6 +22,8 @@ enum PlainModeCommand: String, CaseIterable {
   case end
   case whatIf = "what-if"
   case takeBack = "take-back"
+  case undoLast = "undo-last"
+  case playChoice = "play-choice"
   case whereAmI = "where"
   case tab = "tab"
   /// Saves a screenshot of the full-screen display as SVG and as text.
@@ -39,6 +41,7 @@ enum PlainModeCommand: String, CaseIterable {
     switch self {
     case .tab: "tab ladder [100x28]"
     case .whatIf: "what-if lose new"
+    case .playChoice: "play-choice [1]"
     case .open: "open FILE"
     case .help: "help [crash]"
     default: rawValue
@@ -61,7 +64,11 @@ enum PlainModeCommand: String, CaseIterable {
         + "state transfer or violation"
     case .whatIf:
       "apply the first line of `fault-menu` that fits all these words; then type `outcome`"
+        + " (after an outcome, you can add `\(Model.duringQuestionSuffix)`)"
     case .takeBack: "take back the latest question or fault (`redo` brings it back)"
+    case .undoLast: "undo your last command of any kind, such as a request or a repair"
+    case .playChoice:
+      "replay the view change with VIEW-CHANGEs that give a sequence number its other fate"
     case .start: "go to step 0"
     case .end: "go to the last step simulated so far"
     case .whereAmI: "show the current step, branch, view, primary, faults, safety and next event"
@@ -121,7 +128,7 @@ extension Model {
     case .round: return executeAndPrint("next round", printLine)
     case .next: return advanceAndPrint(printLine)
     case .previous:
-      let effect = runAndPrintSteps(printLine) { $0.performAndRefresh(.goBackInLesson) }
+      let effect = moveInLesson(printLine) { $0.performAndRefresh(.goBackInLesson) }
       if notice == nil { printNarration(printLine) }
       return effect
     case .forward, .backward:
@@ -145,6 +152,8 @@ extension Model {
       let previousState: (moment: Moment, world: World) = stateSnapshot
       defer { refreshDerivedState(previousState) }
       return takeBack()
+    case .undoLast: return performAndRefresh(.undo)
+    case .playChoice: playOtherChoice(arguments, printLine)
     case .tab: printTab(arguments, printLine)
     case .picture: return .screenshot
     case .open:
@@ -164,52 +173,23 @@ extension Model {
     return .none
   }
 
-  private mutating func performAndRefresh(_ action: Action) -> UpdateEffect {
+  mutating func performAndRefresh(_ action: Action) -> UpdateEffect {
     let previousState = stateSnapshot
     defer { refreshDerivedState(previousState) }
     return perform(action)
   }
 
-  /// Runs the lesson until it next waits for the user, and prints the result.
-  ///
-  /// If no lesson is open, advances by one event instead.
-  private mutating func advanceAndPrint(_ printLine: (String) -> Void) -> UpdateEffect {
-    guard lesson != nil else {
-      return runAndPrintSteps(printLine) { $0.performAndRefresh(.forward) }
+  private mutating func playOtherChoice(_ arguments: [String], _ printLine: (String) -> Void) {
+    let n: SequenceNumber? = arguments.firstWordAsNumber.map { SequenceNumber($0) }
+    guard arguments.count == (n == nil ? 0 : 1) else {
+      return showError("expected \(PlainModeCommand.playChoice.usagePattern)")
     }
-    let lessonStopCountBefore = lesson?.reachedStops.count
-    let effect = runAndPrintSteps(printLine) { $0.update(.key(.character(" "))) }
-    if lesson?.reachedStops.count != lessonStopCountBefore || notice == nil {
-      printNarration(printLine)
-    }
-    return effect
-  }
-
-  /// Prints the explanation and any question for the point that the lesson has reached.
-  func printNarration(_ printLine: (String) -> Void) {
-    // The job that finds a stop's answer prints it.
-    guard !isWorking else { return }
-    if teachingAids.answer?.lessonStop != nil { return roundLines.forEach(printLine) }
-    guard let lesson, lesson.isTaught, let lessonStopIndex = lesson.latestStopIndex(in: history)
-    else { return }
-    let drawing: LessonDrawing = LessonDrawing(scene: Scene(plainModeModel))
-    let text: String =
-      drawing.textAfterAnswer == nil
-      ? drawing.narrationText(at: lessonStopIndex, of: lesson) : "the answer"
-    printLine("# stop \(lessonStopIndex + 1) of \(lesson.stopCount): \(text)")
-    printQuestion(printLine)
-  }
-
-  /// Prints the current question's choices or solution, or the current assignment's goals.
-  func printQuestion(_ printLine: (String) -> Void) {
-    if let quizSession = teachingAids.quizSession, !quizSession.activeQuestion.isRevealed {
-      printLine("# " + quizSession.activeQuestion.question.text)
-    }
-    // Screen readers do not need wrapped lines, so use a very large width.
-    for line in LessonDrawing(scene: Scene(plainModeModel)).questionOrAssignmentLines(width: 2_000)
-    {
-      printLine("# " + line.text)
-    }
+    let previousState: (moment: Moment, world: World) = stateSnapshot
+    defer { refreshDerivedState(previousState) }
+    withContext { ViewChangeTab.playOtherChoice(for: n, &$1) }
+    guard notice?.isError != true else { return }
+    roundLines.forEach(printLine)
+    printLine(hint(.outcome))
   }
 
   private func printTab(_ arguments: [String], _ printLine: (String) -> Void) {

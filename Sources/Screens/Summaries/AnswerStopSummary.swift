@@ -32,7 +32,7 @@ extension Model {
   package mutating func answerStopsOfLesson() -> [AnswerStopSummary] {
     guard let lesson else { return [] }
     defer { leaveLessonAnswer() }
-    self.lesson?.narrations = lesson.scenario.narrations(isForTerminal: false)
+    self.lesson?.narrations = lesson.scenario.narrations(for: .webPage)
     return lesson.reachedStops.indices.filter { lesson.answerLineIndex(ofStop: $0) != nil }.flatMap
     {
       revisitStop($0)

@@ -34,7 +34,7 @@ extension Lesson {
   /// Returns a summary of each point at which the lesson has stopped for the student so far.
   package func lessonStopSummaries(in history: History) -> [LessonStopSummary] {
     let positions: [Moment?] = lessonStopPositions
-    let texts: [String] = scenario.narrations(isForTerminal: false)
+    let texts: [String] = scenario.narrations(for: .webPage)
     func solution(of block: Scenario.QuestionBlock) -> Solution? {
       if let cached = answers[block.questionLineIndex]?.solution { return cached }
       guard let revealIndex = block.revealLineIndex.flatMap(stopLineIndices.firstIndex),

@@ -12,6 +12,8 @@ package struct NetworkSnapshot: Sendable {
     package let principal: Principal
     /// The name and the lines below it; empty if the lesson omits the node.
     package let lines: [[Span]]
+    /// The same for a replica in words, without its name.
+    let facts: [String]
   }
 
   package let nodes: [Node]
@@ -32,7 +34,9 @@ package struct NetworkSnapshot: Sendable {
     let replicas: [Principal] = scene.world.machines.map(Principal.replica)
     let principals: [Principal] = replicas + scene.world.clients.map { .client($0.id) }
     nodes = principals.map {
-      Node(principal: $0, lines: scene.omits(.node($0)) ? [] : drawing.lines(of: $0))
+      scene.omits(.node($0))
+        ? Node(principal: $0, lines: [], facts: [])
+        : Node(principal: $0, lines: drawing.lines(of: $0), facts: drawing.facts(about: $0))
     }
     links = replicas.flatMap { replica in
       principals.filter { replica < $0 && !scene.omitsLink(replica, $0) }.map { Link(replica, $0) }
@@ -49,6 +53,15 @@ package struct NetworkSnapshot: Sendable {
 }
 
 extension NetworkDrawing {
+  fileprivate func facts(about node: Principal) -> [String] {
+    guard case .replica(let id) = node else { return [] }
+    if world.isCrashed(id) { return ["crashed"] }
+    let role: [String] =
+      world.isLeading(id) && !scene.omits(.roles) ? [formatter.terms.primary] : []
+    let contents: [String] = boxLines(id, scene.focusedSequence, width: 60).map(\.text)
+    return role + (world.isFaulty(id) ? ["faulty"] : []) + contents.filter { !$0.isEmpty }
+  }
+
   fileprivate func lines(of node: Principal) -> [[Span]] {
     guard case .replica(let id) = node else {
       return [

@@ -96,9 +96,24 @@ extension Model {
     return question
   }
 
+  /// In plain mode, these words take the place of the menu's field for when a fault happens.
+  static let duringQuestionSuffix: String = "during the last question"
+
   /// Applies the first entry that accounts for a text, or lists candidates, as `what-if` does.
   mutating func ask(_ text: String, _ printLine: (String) -> Void) -> UpdateEffect {
-    let menu: WhatIfWindow = WhatIfWindow(about: selection, in: self, searching: text)
+    let isDuringQuestion: Bool = text.lowercased().hasSuffix(" " + Self.duringQuestionSuffix)
+    let words: String =
+      isDuringQuestion ? String(text.dropLast(Self.duringQuestionSuffix.count + 1)) : text
+    var menu: WhatIfWindow = WhatIfWindow(
+      about: selection, in: self, searching: words, afterQuestionAt: stepOfAnsweredQuestion)
+    if isDuringQuestion {
+      guard stepOfAnsweredQuestion != nil else {
+        showError("nothing was applied: no question has just been answered; \(hint(.outcome))")
+        return .none
+      }
+      withContext { menu.change(.when, by: 1, &$1) }
+      _ = menu.refresh(from: self)
+    }
     guard let item = menu.selectedItem, menu.listing.isExact else {
       let candidates: ArraySlice<MenuItem> = menu.items.prefix(menu.listing.isInvalid ? 0 : 7)
       if !candidates.isEmpty { printLine("the nearest entries:") }
@@ -108,7 +123,7 @@ extension Model {
       showError("nothing was applied: " + (menu.listing.problem ?? "\(remark); \(advice)"))
       return .none
     }
-    printLine("what if: \(item.words(in: world))")
+    printLine("what if: \(item.words(in: menu.earlierWorld ?? world))")
     let before: (moment: Moment, world: World) = stateSnapshot
     defer { refreshDerivedState(before) }
     return withContext { menu.apply(&$1) }

@@ -10,6 +10,8 @@ struct ResolvedPreferences {
   /// The errors in the settings file, one line each.
   let settingsErrors: [String]
 
+  var isPlain: Bool { displayPreferences.isPlain ?? false }
+
   /// The theme that the user chose, or else a guess to use until the terminal has reported its
   /// background colour.
   var theme: Theme {

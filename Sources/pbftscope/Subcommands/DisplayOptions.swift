@@ -6,6 +6,11 @@ internal import Screens
 ///
 /// An omitted option takes its value from the settings file.
 struct DisplayOptions: ParsableArguments {
+  @Flag(
+    inversion: .prefixedNo,
+    help: "Read commands and print plain text, for screen readers, dumb terminals and pipes.")
+  var plain: Bool?
+
   @Option(
     help: "dark, light, high-contrast or mono. Default: match the terminal's background.",
     completion: .theme)
@@ -32,6 +37,7 @@ struct DisplayOptions: ParsableArguments {
       }
       displayPreferences.theme = chosenTheme
     }
+    displayPreferences.isPlain = plain ?? displayPreferences.isPlain
     displayPreferences.isASCIIOnly = ascii ?? displayPreferences.isASCIIOnly
     displayPreferences.capturesMouse = mouse ?? displayPreferences.capturesMouse
     displayPreferences.isAnimated = motion ?? displayPreferences.isAnimated

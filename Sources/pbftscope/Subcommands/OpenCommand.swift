@@ -42,15 +42,12 @@ struct OpenCommand: ParsableCommand {
     inversion: .prefixedNo, help: "Show the five-step tour. Default: on the first start only.")
   var tour: Bool?
 
-  @Flag(help: "Read commands and print plain text, for screen readers, dumb terminals and pipes.")
-  var plain = false
-
   @Option(
     name: [.long, .customLong("page")],
     help: ArgumentHelp("The tab to start on: \(Tab.nameList)."), completion: .tab)
   var tab: String?
 
-  // The options for the theme, ASCII drawing, the mouse and animation.
+  // The options for plain mode, the theme, ASCII drawing, the mouse and animation.
   @OptionGroup var displayOptions: DisplayOptions
   // The options for the history limit and autosave.
   @OptionGroup var historyOptions: HistoryOptions
@@ -65,7 +62,7 @@ struct OpenCommand: ParsableCommand {
       [file].compactMap { $0 }.map(SessionFile.absolutePath))
     let loadedRun = try openSession(maxSteps, preferences)
     let scenarioArgument = file.map(shellQuoted) ?? "1-normal-case"
-    if !plain {
+    if !preferences.isPlain {
       let plainCommand = "pbftscope --plain" + (file.map { " " + shellQuoted($0) } ?? "")
       try preferences.requireTerminal(
         "`\(plainCommand)`, `pbftscope run \(scenarioArgument) --plain` or `pbftscope shot \(scenarioArgument)`"
@@ -73,13 +70,15 @@ struct OpenCommand: ParsableCommand {
     }
     var model = Model(
       history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
-    model.workQueue.runsWorkInSlices = !plain
+    model.workQueue.runsWorkInSlices = !preferences.isPlain
     model.listParts(of: loadedRun)
     model.restoreScreen(of: loadedRun)
     let stateFolder = historyOptions.journal ? StateFolder() : nil
-    // By default, show the introductory tour on the first start. Skip it if a file or `--plain` was
-    // given, or if autosave is off.
-    if tour ?? (!plain && file == nil && stateFolder?.checkAndRecordFirstRun() == true) {
+    // By default, show the introductory tour on the first start. Skip it if a file was given, in plain
+    // mode, or if autosave is off.
+    if tour
+      ?? (!preferences.isPlain && file == nil && stateFolder?.checkAndRecordFirstRun() == true)
+    {
       model.toggleTour()
     }
     if let tab { model.start(on: tab) }
@@ -89,13 +88,13 @@ struct OpenCommand: ParsableCommand {
       model.showFileError("autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
     model.show(report: loadedRun.report.lines)
-    if !plain { model.announceQuestions() }
+    if !preferences.isPlain { model.announceQuestions() }
     var eventLoop = EventLoop(
       model, on: loadedRun.scenario, journal: autosaveJournal, maxSteps: maxSteps, launchFile: file,
       overwritableFiles: loadedRun.isSafeToOverwrite && toLine == nil
         ? overwritableFiles : OverwritableFiles())
     if file == nil { eventLoop.firstConfiguration = loadedRun.history.world.configuration }
-    if plain {
+    if preferences.isPlain {
       try eventLoop.runPlainMode(reporting: preferences.settingsErrors)
     } else {
       try eventLoop.run(preferences)
@@ -116,7 +115,7 @@ struct OpenCommand: ParsableCommand {
       do throws(FileError) {
         return try SessionFile.load(file, limit: maxSteps, toLine: toLine) {
           reader throws(SessionProblem) in
-          try plain ? readInPlainMode(&reader) : preferences.read(&reader, of: file)
+          try preferences.isPlain ? readInPlainMode(&reader) : preferences.read(&reader, of: file)
         } partialLoadCommand: {
           "`pbftscope \(shellQuoted(file)) --to-line \($0)`"
         }

@@ -29,10 +29,7 @@ struct Resume: ParsableCommand {
     help: "The maximum number of steps in the history, including alternatives that you tried.")
   var historyLimit = History.defaultLimit
 
-  @Flag(help: "Read commands and print plain text, for screen readers, dumb terminals and pipes.")
-  var plain = false
-
-  // The options for the theme, ASCII drawing, the mouse and animation.
+  // The options for plain mode, the theme, ASCII drawing, the mouse and animation.
   @OptionGroup var displayOptions: DisplayOptions
 
   func run() throws {
@@ -53,7 +50,7 @@ struct Resume: ParsableCommand {
     let limit = try validatedHistoryLimit(historyLimit)
     do {
       var eventLoop: EventLoop = try makeEventLoop(folder, limit, preferences)
-      if plain {
+      if preferences.isPlain {
         try eventLoop.runPlainMode(reporting: preferences.settingsErrors)
       } else {
         try eventLoop.run(preferences)
@@ -71,7 +68,7 @@ struct Resume: ParsableCommand {
     guard let session = recoveredSession.loadedRun.session else {
       throw noSessionError(journalFile.path)
     }
-    if !plain {
+    if !preferences.isPlain {
       let plainTextModeCommand =
         "pbftscope resume --plain" + (file.map { " " + shellQuoted($0) } ?? "")
       try preferences.requireTerminal(
@@ -80,8 +77,9 @@ struct Resume: ParsableCommand {
     let loadedRun = recoveredSession.loadedRun
     var model = Model(
       history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
-    model.showNotice("resumed the last session; you can quit with q and resume it again")
-    model.workQueue.runsWorkInSlices = !plain
+    let quit: String = preferences.isPlain ? "`quit`" : "quit with q"
+    model.showNotice("resumed the last session; you can \(quit) and resume it again")
+    model.workQueue.runsWorkInSlices = !preferences.isPlain
     model.listParts(of: loadedRun)
     model.restoreScreen(of: loadedRun)
     folder.prune()
@@ -117,7 +115,8 @@ struct Resume: ParsableCommand {
     do throws(FileError) {
       let recoveredSession = try RecoveredSession(of: journal, limit: limit) {
         reader throws(SessionProblem) in
-        try plain ? readInPlainMode(&reader) : preferences.read(&reader, of: journal.path)
+        try preferences.isPlain
+          ? readInPlainMode(&reader) : preferences.read(&reader, of: journal.path)
       }
       return (journal, recoveredSession)
     } catch {

@@ -22,7 +22,7 @@ import Testing
     throws
   {
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: "demos/0-introduction.pbft"))
-    for text in scenario.narrations(isForTerminal: false) {
+    for text in scenario.narrations(for: .webPage) {
       #expect(text.count <= 100 && !text.contains(". "), "\(text)")
       #expect(!text.contains(#/\b(f|view|seq|quorum)\b/#), "\(text)")
     }

@@ -42,7 +42,7 @@ extension SyntaxGenerator {
             .node(.replica(replica())), .details, .neededVotes, .roles, .replicaLinks,
             .node(.client(client())),
           ].prefix(integer(below: 7))))
-    case 21: .terminalText(text())
+    case 21: .terminalText(text(), inPlainMode: pick([nil, text()]))
     default: .solution(command(form: integer(below: Self.commandFormCount)))
     }
   }

@@ -20,8 +20,15 @@ extension ViewChangeTab {
 
   /// Returns a choice for the selected sequence number, or else for the most surprising fate.
   func otherChoice(among choices: ViewChangeChoices, in table: ViewChangeTable) -> OtherChoice? {
+    let n: SequenceNumber? = if case .sequence(let n) = selectedItem(in: table) { n } else { nil }
+    return Self.otherChoice(for: n, among: choices, in: table)
+  }
+
+  private static func otherChoice(
+    for n: SequenceNumber?, among choices: ViewChangeChoices, in table: ViewChangeTable
+  ) -> OtherChoice? {
     var fates: [RequestFate] = table.requestFates?.fates ?? []
-    if case .sequence(let n) = selectedItem(in: table) { fates.removeAll { $0.sequence != n } }
+    if let n { fates.removeAll { $0.sequence != n } }
     for fate in fates {
       if let senders = choices.tally(of: fate).otherChoice {
         return OtherChoice(fate: fate, senders: senders)
@@ -35,6 +42,17 @@ extension ViewChangeTab {
     let title: String =
       "Play a choice that \(fate.survives ? "drops" : "keeps") \(scene.formatter.name(of: fate.digest))"
     return [OfferedAction(action: .onTab(ViewChangeAction.playOtherChoice), title: title)]
+  }
+
+  /// Plays a choice in the latest view change, whatever the tab shows.
+  static func playOtherChoice(for n: SequenceNumber?, _ context: inout ActionContext) {
+    var tab: ViewChangeTab = ViewChangeTab()
+    tab.viewChangeEvents.follow(context.history)
+    let table: ViewChangeTable = tab.table(in: context.scene)
+    tab.otherChoice = tab.choices(for: table, in: context.scene).flatMap {
+      otherChoice(for: n, among: $0, in: table)
+    }
+    tab.playOtherChoice(in: table, &context)
   }
 
   func playOtherChoice(in table: ViewChangeTable, _ context: inout ActionContext) {

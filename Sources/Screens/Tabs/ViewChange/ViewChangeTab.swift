@@ -148,6 +148,11 @@ struct ViewChangeTab: TabDefinition {
     let inFlightLines: [String] = scene.inFlight.filter { envelope in
       table.rows.contains { $0.deliveries.values.contains { $0.record.id == envelope.id } }
     }.map(scene.description)
+    let hasOtherChoice: Bool =
+      choices(for: table, in: scene).flatMap { otherChoice(among: $0, in: table) } != nil
+    let offer: [String] =
+      hasOtherChoice && view == nil ? ["play-choice  # play a choice with the other fate"] : []
     return ViewChangeDrawing(scene: scene, tab: self).captions(of: table).lines + inFlightLines
+      + offer
   }
 }

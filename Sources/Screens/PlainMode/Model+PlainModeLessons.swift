@@ -1,0 +1,73 @@
+internal import Cells
+internal import Language
+internal import PBFT
+internal import Scenarios
+internal import Simulation
+
+/// Prints a lesson's stops in plain mode.
+extension Model {
+  /// Runs the lesson until it next waits for the user, and prints the result.
+  ///
+  /// If no lesson is open, advances by one event instead.
+  mutating func advanceAndPrint(_ printLine: (String) -> Void) -> UpdateEffect {
+    guard lesson != nil else {
+      return runAndPrintSteps(printLine) { $0.performAndRefresh(.forward) }
+    }
+    let lessonStopCountBefore = lesson?.reachedStops.count
+    let effect = moveInLesson(printLine) { $0.update(.key(.character(" "))) }
+    if lesson?.reachedStops.count != lessonStopCountBefore || notice == nil {
+      printNarration(printLine)
+    }
+    return effect
+  }
+
+  /// Prints the explanation and any question for the point that the lesson has reached.
+  func printNarration(_ printLine: (String) -> Void) {
+    // The job that finds a stop's answer prints it.
+    guard !isWorking else { return }
+    if teachingAids.answer?.lessonStop != nil { return roundLines.forEach(printLine) }
+    guard let lesson, lesson.isTaught, let lessonStopIndex = lesson.latestStopIndex(in: history)
+    else { return }
+    let drawing: LessonDrawing = LessonDrawing(scene: Scene(plainModeModel))
+    let text: String =
+      drawing.textAfterAnswer == nil
+      ? drawing.narrationText(at: lessonStopIndex, of: lesson) : "the answer"
+    printLine("# stop \(lessonStopIndex + 1) of \(lesson.stopCount): \(text)")
+    if lessonOmitsSteps { NetworkSnapshot(plainModeModel)?.plainModeLines.forEach(printLine) }
+    printQuestion(printLine)
+  }
+
+  /// Prints the current question's choices or solution, or the current assignment's goals.
+  func printQuestion(_ printLine: (String) -> Void) {
+    if let quizSession = teachingAids.quizSession, !quizSession.activeQuestion.isRevealed {
+      printLine("# " + quizSession.activeQuestion.question.text)
+    }
+    // Screen readers do not need wrapped lines, so use a very large width.
+    for line in LessonDrawing(scene: Scene(plainModeModel)).questionOrAssignmentLines(width: 2_000)
+    {
+      printLine("# " + line.text)
+    }
+    guard let activeQuestion, !activeQuestion.isRevealed, teachingAids.quizSession == nil else {
+      return
+    }
+    let offersChoice: Bool =
+      !activeQuestion.question.choices.isEmpty && activeQuestion.response.guess == nil
+    printLine((offersChoice ? "type your choice, or " : "") + "press Enter for the answer")
+  }
+
+  /// Whether the lesson leaves out parts of the cluster that the steps would speak of.
+  var lessonOmitsSteps: Bool {
+    preferences.printsStepSummaries
+      && currentLessonDisplay.omittedParts.contains { $0 != .neededVotes }
+  }
+
+  /// Moves in the lesson, and prints the steps on the way unless the stop that it reaches omits them.
+  mutating func moveInLesson(_ printLine: (String) -> Void, _ move: (inout Model) -> UpdateEffect)
+    -> UpdateEffect
+  {
+    var lines: [String] = []
+    let effect: UpdateEffect = runAndPrintSteps({ lines.append($0) }, move)
+    if !lessonOmitsSteps { lines.forEach(printLine) }
+    return effect
+  }
+}
