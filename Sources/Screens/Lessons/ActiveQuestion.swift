@@ -145,9 +145,10 @@ extension LessonDrawing {
     ]
     if let guess = response.guess, !solution.isCorrect(guess) {
       let feedbackSuffix = solution.feedback(on: guess).map { ": \($0)" } ?? ""
+      let mark: String = display.isPlainMode ? "Your answer is wrong:" : text(glyphs.rejected)
       answerSpans.append(
         Span(
-          "  \(text(glyphs.rejected)) \(activeQuestion.question.text(of: guess))\(feedbackSuffix)",
+          "  \(mark) \(activeQuestion.question.text(of: guess))\(feedbackSuffix)",
           .fault))
     }
     lines += answerSpans.wrapped(width: width)

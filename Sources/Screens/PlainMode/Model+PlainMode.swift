@@ -37,7 +37,9 @@ extension Model {
     let effect: UpdateEffect = respond(to: line, printLine)
     overlay = nil
     printNotice(output)
-    if positionInHistory(ofStep: history.step) != startPosition, upcomingCommand != nil {
+    if positionInHistory(ofStep: history.step) != startPosition, upcomingCommand != nil,
+      !isAtLatestStop
+    {
       plainModeModel.commentary.upcomingCommandTexts.forEach(printLine)
     }
     return effect

@@ -1,4 +1,6 @@
 internal import Cells
+internal import Evidence
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Scenarios
@@ -33,8 +35,20 @@ extension Model {
       drawing.textAfterAnswer == nil
       ? drawing.narrationText(at: lessonStopIndex, of: lesson) : "the answer"
     printLine("# stop \(lessonStopIndex + 1) of \(lesson.stopCount): \(text)")
-    if lessonOmitsSteps { NetworkSnapshot(plainModeModel)?.plainModeLines.forEach(printLine) }
+    pointedLines.forEach(printLine)
     printQuestion(printLine)
+  }
+
+  /// What takes the place of the picture at a stop: its description, or the commands that list it.
+  private var pointedLines: [String] {
+    guard !lessonOmitsSteps else { return NetworkSnapshot(plainModeModel)?.plainModeLines ?? [] }
+    if let overlap = Scene(self).pointedOverlap?.overlap {
+      return [OverlapFormatter(overlap, exactTimeFormatter).paragraph]
+    }
+    let commands: [String] = currentLessonDisplay.highlights.compactMap(\.plainModeCommand)
+      .uniqued()
+    return commands.isEmpty
+      ? [] : ["to look, type " + commands.map { "`\($0)`" }.joinedAsList(with: "or")]
   }
 
   /// Prints the current question's choices or solution, or the current assignment's goals.

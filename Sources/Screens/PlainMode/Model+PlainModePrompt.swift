@@ -138,7 +138,7 @@ extension Model {
     -> UpdateEffect
   {
     let previousLessonStopIndex: Int? = lesson?.latestStopIndex(in: history)
-    let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.submitToPrompt(line, printLine) }
+    let effect: UpdateEffect = moveInLesson(printLine) { $0.submitToPrompt(line, printLine) }
     if effect == .none,
       notice == nil || lesson?.latestStopIndex(in: history) != previousLessonStopIndex
     {

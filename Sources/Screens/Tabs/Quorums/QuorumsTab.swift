@@ -160,7 +160,12 @@ extension QuorumsDrawing {
         let voters = block.rows.filter { $0.statuses[id.index].state.isCounted }.map {
           "\($0.sender)"
         }
-        return "\(id) has \(tally.have) of \(tally.need) \(block.voteKind.messageKind.rawValue)s"
+        let votes: String = block.voteKind.messageKind.pluralName
+        let count: String =
+          tally.have > tally.need
+          ? "\(tally.have) \(votes) (\(tally.need) needed)"
+          : "\(tally.have) of \(tally.need) \(votes)"
+        return "\(id) has \(count)"
           + (voters.isEmpty ? "" : ", from \(voters.joined(separator: ", "))")
       }
       + voteStatuses.filter(\.needsExplanation).map { formatter.describeVote($0, at: column) } + [
