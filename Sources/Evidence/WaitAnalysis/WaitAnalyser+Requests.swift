@@ -6,6 +6,11 @@ extension WaitAnalyser {
   /// Returns a client's outstanding request, if it has one, with the reason why it waits.
   func waitingRequest(of client: Client) -> WaitingRequest? {
     guard let request = client.outstandingRequest else { return nil }
+    if let earlier = unproposedPredecessor(of: request),
+      let reason = waitingRequest(of: earlier)?.reason
+    {
+      return WaitingRequest(request: request, reason: reason)
+    }
     var analyser: WaitAnalyser = self
     analyser.request = request
     return WaitingRequest(
@@ -13,6 +18,16 @@ extension WaitAnalyser {
       reason: whyTimestampDiffers(request, client)
         ?? (world.supports(.certificates)
           ? analyser.whyRequestIsPending(request, client) : analyser.whyUnanswered(request)))
+  }
+
+  /// Finds the client as it waits for an earlier request, which the primary must propose first.
+  private func unproposedPredecessor(of request: Request) -> Client? {
+    guard world.settings.executesInTimestampOrder else { return nil }
+    let client: Client = world.clients[request.client.index]
+    let earlier: Request? = client.unansweredRequests.first {
+      $0.timestamp < request.timestamp && world.proposedDigest(of: $0) == nil
+    }
+    return earlier.flatMap { client.waiting(for: $0.timestamp) }
   }
 
   private mutating func whyRequestIsPending(_ request: Request, _ client: Client) -> Reason {

@@ -43,6 +43,8 @@ extension RoundFormatter {
     let ownRequests: String = isOne ? "the request" : "their requests"
     switch first.kind {
     case .request: return [requestPhrase(group)]
+    case .resend where world.settings.maxOutstanding > 1:
+      return ["\(verb("resend")) every request that has no result"]
     case .resend: return ["\(verb("have", "has")) no result", "\(verb("resend")) \(ownRequests)"]
     case .repeatedResend: return ["\(verb("resend")) again"]
     case .relay:
