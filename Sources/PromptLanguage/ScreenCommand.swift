@@ -81,7 +81,9 @@ package enum ScreenCommand: Hashable, Sendable {
     Record(
       "state", .replica, help: "show a replica's store, disk and last replies",
       example: "state $replica", as: Self.state),
-    Record("log", .replica, help: "show a replica's log", example: "log $replica", as: Self.log),
+    Record(
+      "log", .replica, help: "show the latest events at a replica", example: "log $replica",
+      as: Self.log),
     record(.whereAmI, "show the step, view, primary, faults and next event"),
     record(.faults, "show the faults"), record(.invariants, "show whether each invariant holds"),
   ]

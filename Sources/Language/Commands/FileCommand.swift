@@ -39,7 +39,7 @@ package enum FileCommand: Hashable, Sendable {
     CommandRecord(
       syntax: "open DEMO;open \"FILE\";open again", help: "open another demo, scenario or session",
       details:
-        "A lesson's number is enough, and `again` restarts this one. On the screen, `reload` "
+        "A lesson's number is enough, and `again` restarts this one. On the screen or in a lecture, `reload` "
         + "keeps the stop.",
       example: "open 2-primary-crash;open again"
     ) { try $0.parseOpenArgument() },

@@ -44,7 +44,7 @@ extension Command {
       example: "corrupt $replica", after: "run 1s", needs: .capability(.checkpoints),
       as: Command.corruptState),
     Record(
-      syntax: "fire REPLICA view-change|resend|idle|key-refresh;fire CLIENT retry",
+      syntax: "fire REPLICA view-change|resend|idle|key-refresh|rotate;fire CLIENT retry",
       help: "make a timer expire now", example: "fire $replica view-change"
     ) {
       let owner: Principal = try $0.principal()
