@@ -55,6 +55,7 @@ import Testing
 
   private static func keyword(_ alteration: Alteration) -> String {
     switch alteration {
+    case .repeatedSigner: "repeat-signer"
     case .withheld: "drop"
     case .repeated: "repeat"
     case .stale: "stale"

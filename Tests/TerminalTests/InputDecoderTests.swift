@@ -17,6 +17,18 @@ import Testing
     return decoder.takeInputs()
   }
 
+  @Test(arguments: [
+    ("[c", Key.shiftRight), ("[d", .shiftLeft), ("[a", .up), ("[b", .down), ("Oc", .wordRight),
+    ("Od", .wordLeft), ("[3$", .delete),
+  ])
+  func `rxvt's keys with Shift or Ctrl are recognised`(sequence: String, key: Key) {
+    #expect(inputs([27] + sequence.utf8 + [120]) == [.key(key), .key(.character("x"))])
+  }
+
+  @Test func `a report of the terminal's attributes is no arrow`() {
+    #expect(inputs([27] + "[?1;2c".utf8) == [])
+  }
+
   @Test func `queued key presses can be read in order, in batches of a given size`() {
     var decoder = InputDecoder()
     decoder.feed(Array("abcde".utf8))

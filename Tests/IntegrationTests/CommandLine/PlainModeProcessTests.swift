@@ -26,6 +26,30 @@ import TmuxSupport
     #expect(result.output.utf8.allSatisfy { ($0 >= 32 && $0 != 127) || $0 == 10 })
   }
 
+  @Test func `a tilde means the folder in HOME`() throws {
+    let scratch = try ScratchDirectory()
+    let input = try scratch.file(
+      "crash R1\nsave ~/a.pbft\nexport ~/a.svg\nnew-session\nopen ~/a.pbft\nfaults\n", "input")
+    let result = try Program.shell(
+      "( HOME='\(scratch.path)' '\(Program.path)' --plain --no-journal < '\(input)' )")
+    #expect(try scratch.text(of: "a.pbft").contains("crash R1"))
+    #expect(try scratch.text(of: "a.svg").contains("<svg"))
+    #expect(result.output.contains("R1 has crashed"))
+  }
+
+  @Test func `a setting selects plain mode, unless a flag overrides it`() throws {
+    let scratch = try ScratchDirectory()
+    try scratch.createFiles(["pbftscope/config": "plain on\n"])
+    func run(_ arguments: String) throws -> String {
+      try Program.shell(
+        "( echo crash R1 | XDG_CONFIG_HOME='\(scratch.path)' XDG_STATE_HOME='\(scratch.path)/state' '\(Program.path)' \(arguments) )"
+      ).output
+    }
+    #expect(try run("").contains("R1 crashes"))
+    #expect(try run("resume").contains("you can `quit` and resume"))
+    #expect(try run("--no-plain").contains("the screen needs a terminal"))
+  }
+
   @Test func `--plain mode plays a demo and autosaves the user's commands`() throws {
     let scratch = try ScratchDirectory()
     let sessionPath = "\(scratch.path)/saved.pbft"

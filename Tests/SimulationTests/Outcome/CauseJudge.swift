@@ -154,6 +154,7 @@ struct CauseJudge {
       check("rescue by view change", fires { $1 == .viewChange } && entersView)
     case .clientResend(let id):
       check("rescue by client", fires { $0 == .client(id) && $1 == .retry })
+    case .regularViewChange: check("rescue by regular view change", fires { $1 == .rotate })
     case .retransmission, .heartbeat: check("rescue by replica", fires { $1 != .retry })
     case .command(let command): check("rescue by command", origin.first?.kind == .command(command))
     case .laterRequest: check("rescue by request", origin.first?.command?.isWorkload == true)

@@ -110,6 +110,7 @@ import Testing
     driver.press(.enter)
     driver.type("20ms..300ms")
     #expect(driver.shows("other value: 20ms..300ms_"))
+    #expect(driver.render(80, 24).caret.map { driver.render(80, 24)[$0.x, $0.y].glyph } == "_")
     driver.press(.enter)
     driver.goToRow("Start the new cluster")
     #expect(driver.shows("Start the new cluster with n=7 K=2 L=10 "))
