@@ -41,7 +41,9 @@ import TmuxSupport
     program.type(":run 500ms\n")
     var quorums = program
     quorums.type(":show quorums 1\n")
-    #expect(draw(quorums.model, Size(columns: 120, rows: 36)).text.contains(#/alice.*accepted/#))
+    #expect(draw(quorums.model, Size(columns: 120, rows: 36)).text.contains("REPLY alice/2 2/2"))
+    let alice = program.model.world.clients[0]
+    #expect((1...4).map { alice.hasResult(for: Timestamp($0)) } == [false, true, true, false])
     #expect(!program.enter("why").contains("alice/2"))
     #expect(program.enter("state R1").contains(#/Last replies\nalice/2 +b\nalice/3 +bc\n/#))
   }

@@ -47,7 +47,7 @@ extension ProgramInTerminal {
       try terminal.press("Down", "Down", "Down", "Enter")
       try await terminal.waitForText("n=7 is set for the new cluster")
       // Move down past the remaining settings to the start button.
-      for _ in 0..<26 { try terminal.press("Down") }
+      for _ in 0..<27 { try terminal.press("Down") }
       try await terminal.waitForText("►Start the new cluster with n=7")
       try terminal.press("Enter")
       try await terminal.waitForText("new cluster: n=7")

@@ -142,7 +142,7 @@ import Testing
   }
 
   @Test func `glyphs that some fonts lack are drawn as shapes, not as text`() {
-    let textGlyphs: Set<Unicode.Scalar> = ["≠", "…", "≤", "≥"]
+    let textGlyphs: Set<Unicode.Scalar> = ["≠", "…", "≤", "≥", "_"]
     let extraGlyphs = Array("□⊘▪┆┊▐▀▄▒◇╸╷⠁⣿".unicodeScalars)
     let glyphSets: [Any] = [Glyphs.unicode, Glyphs.unicode.lightLines, Glyphs.unicode.heavyLines]
     let builtInGlyphs = glyphSets.flatMap { Mirror(reflecting: $0).children }.compactMap {

@@ -128,7 +128,7 @@ import Testing
     ),
     (
       "fire R1 viewchange",
-      "line 1, column 9: \"viewchange\" is not a timer; did you mean \"view-change\"? (expected view-change, resend, retry, idle or key-refresh)"
+      "line 1, column 9: \"viewchange\" is not a timer; did you mean \"view-change\"? (expected view-change, resend, retry, idle, key-refresh or rotate)"
     ),
     (
       "partition R0 R1", "line 1, column 16: the line ends too early (expected | and another group)"

@@ -75,7 +75,7 @@ private let sampleScenario = """
     ),
     (
       "world sed=1",
-      "line 1, column 7: unknown setting \"sed\"; did you mean \"seed\"? (expected a setting: protocol, f, n, K, L, W, batch, T, client-timeout, seed, clients, latency, scheme, primaries, idle, spare, outstanding, order, vote-wait, clock, skew, timer-spread, auth, requests, key-refresh, tentative, reads, replies, digest-replies, without)"
+      "line 1, column 7: unknown setting \"sed\"; did you mean \"seed\"? (expected a setting: protocol, f, n, K, L, W, batch, T, client-timeout, seed, clients, latency, scheme, primaries, idle, rotate, spare, outstanding, order, vote-wait, clock, skew, timer-spread, auth, requests, key-refresh, tentative, reads, replies, digest-replies, without)"
     ),
     (
       "world spare=1 K=0\nstep",

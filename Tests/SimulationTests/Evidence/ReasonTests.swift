@@ -53,7 +53,7 @@ import Testing
   private func checkAllReasons(_ world: World, _ seed: UInt64) -> Int {
     var reasonCount = 0
     let waitingRequests = world.waitingRequests()
-    let outstandingRequests = world.clients.compactMap(\.outstandingRequest)
+    let outstandingRequests = world.clients.flatMap(\.unansweredRequests)
     if waitingRequests.map(\.request) != outstandingRequests {
       fail("not every request has a reason", seed)
     }

@@ -33,7 +33,7 @@ import Testing
         ["normal", "crash", "Rule demo    Without one-vote", "Rule demo    Without join"]
         + ["n ", "K ", "L ", "W ", "batch ", "T ", "client-timeout ", "clients "]
         + [
-          "seed ", "latency ", "primaries ", "idle ", "spare ", "outstanding ", "order ",
+          "seed ", "latency ", "primaries ", "idle ", "rotate ", "spare ", "outstanding ", "order ",
           "vote-wait ",
         ]
         + ["clock ", "skew ", "timer-spread ", "scheme ", "auth "]
