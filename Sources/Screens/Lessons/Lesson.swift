@@ -134,6 +134,11 @@ package struct Lesson: Sendable {
   /// The text from which the usual height of the lesson panel is chosen.
   let longestNarration: String
 
+  /// Returns a stop's text, which in plain mode names commands instead of keys.
+  func narration(at stop: Int, on display: Display) -> String {
+    (display.isPlainMode ? scenario.narrations(for: .plainMode) : narrations)[stop]
+  }
+
   /// Returns the breakpoints that the first `position` scenario lines set and do not remove.
   func breakpoints(upTo position: Int) -> [Condition] {
     breakpointLineIndices.prefix { $0 < position }.reduce(into: []) { breakpoints, index in

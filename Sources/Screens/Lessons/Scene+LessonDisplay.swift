@@ -4,13 +4,6 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-extension Lesson {
-  /// Returns a stop's text, which in plain mode names commands instead of keys.
-  func narration(at stop: Int, on display: Display) -> String {
-    (display.isPlainMode ? scenario.narrations(for: .plainMode) : narrations)[stop]
-  }
-}
-
 /// What a lesson adds to the screen, and what it leaves out.
 extension Scene {
   /// Whether a scenario with text is open, whose layout may change from stop to stop.
