@@ -37,7 +37,11 @@ extension Model {
   /// the Cluster tab.
   mutating func showReplica(_ id: ReplicaID) {
     selectReplica(id)
-    if overlay == nil, selection != .replica(id) { cursor.tab = .cluster }
+    guard overlay == nil else { return }
+    if selection != .replica(id) { cursor.tab = .cluster }
+    if let reason = tabs[tab].reasonForOmitting(id, in: Scene(self)) {
+      notice = Notice("\(id) is selected, but \(reason)")
+    }
   }
 
   /// Cycles the focus through the replicas.

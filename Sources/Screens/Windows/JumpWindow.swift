@@ -72,7 +72,9 @@ struct JumpWindow: ListWindow {
           .init(
             spans: [
               Span("\(currentPositionMarker) \(lessonStopIndex + 1) ".leftAligned(5), Style(.key)),
-              Span(lesson.narrations[lessonStopIndex].prefix(columns: 58)),
+              Span(
+                Self.description(ofStop: lessonStopIndex, in: lesson).onOneLine.truncated(
+                  toColumns: 58, ellipsis: text(scene.glyphs.ellipsis))),
             ], itemIndex: lessonStopIndex))
       }
     }
@@ -97,6 +99,11 @@ struct JumpWindow: ListWindow {
       keyHints: "\(scene.replica) selected  →: next  ←: previous  Esc: close")
   }
 
+  private static func description(ofStop stop: Int, in lesson: Lesson) -> String {
+    guard lesson.narrations[stop].isEmpty else { return lesson.narrations[stop] }
+    return lesson.questionBlock(at: stop) == nil ? "(no text)" : "(the answer)"
+  }
+
   private func countLabel(_ number: Int, _ width: Int, in scene: Scene) -> Span {
     number == 0
       ? Span(text(scene.glyphs.empty).rightAligned(width), .muted)
@@ -117,7 +124,7 @@ struct JumpWindow: ListWindow {
     case .lessonStop(let lessonStopIndex):
       return [
         [Span("Press Enter to go to this stop of the lesson.", .label)],
-        [Span(scene.lesson?.narrations[lessonStopIndex] ?? "")],
+        [Span(scene.lesson.map { Self.description(ofStop: lessonStopIndex, in: $0) } ?? "")],
       ]
     case .eventKind(let target): command = ":next \(target.text) or :back \(target.text)"
     case .breakpoint(let condition): command = ":back until \(condition.text)"
