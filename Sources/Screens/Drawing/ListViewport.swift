@@ -68,13 +68,13 @@ extension Scene {
 
   /// Draws a list's search text, or a hint on how to search, on the row above the `details` region.
   func drawSearch(_ buffer: inout CellBuffer, _ filter: SearchFilter, above details: Region) {
-    let name: String = " Search"
+    let title: WindowTitle = filter.title(" Search", glyphs)
     let label: Span =
       filter.isEmpty
       ? Span(" type in lower case to search ", .muted)
-      : Span("\(name)\(filter.titleSuffix(glyphs)) ", Style(.focus))
+      : Span(title.text + " ", Style(.focus))
     buffer.put([label], at: details.origin.moved(down: -1), maxWidth: details.columns)
-    let column: Int = filter.isEmpty ? 1 : filter.caretColumn(after: name)
+    let column: Int = filter.isEmpty ? 1 : title.caretColumn ?? 1
     buffer.caret = Position(x: min(details.x + column, details.endX - 1), y: details.y - 1)
   }
 

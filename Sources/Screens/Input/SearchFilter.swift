@@ -60,19 +60,19 @@ package struct SearchFilter: Hashable, Sendable {
     return matchesByRank.flatMap(\.self)
   }
 
-  /// Returns a colon, the search text and a cursor symbol, for appending to a title.
-  func titleSuffix(_ glyphs: Glyphs) -> String {
-    let (before, after): (String, String) = visibleText
+  /// Returns a name followed by the search text and a cursor symbol.
+  ///
+  /// While nothing is typed, `placeholder` follows the name instead, if there is one.
+  func title(_ name: String, placeholder: String? = nil, _ glyphs: Glyphs) -> WindowTitle {
+    let (before, after): (String, String) = editor.visibleText(columns: 60)
+    let start: String = "\(name): \(before.escapingControlCharacters)"
+    if isEmpty, let placeholder {
+      return WindowTitle(name + placeholder, caretColumn: start.columns)
+    }
     let cursor: Unicode.Scalar = after.isEmpty ? glyphs.cursor : glyphs.marginBar
-    return ": \(before)\(Character(cursor))\(after)".escapingControlCharacters
+    return WindowTitle(
+      "\(start)\(Character(cursor))\(after.escapingControlCharacters)", caretColumn: start.columns)
   }
-
-  /// Returns the caret's column in a title that has `titleSuffix` after `start`.
-  func caretColumn(after start: String) -> Int {
-    "\(start): \(visibleText.before)".escapingControlCharacters.columns
-  }
-
-  private var visibleText: (before: String, after: String) { editor.visibleText(columns: 60) }
 
   /// The message shown when no item matches the filter.
   var noMatchMessage: String {

@@ -31,7 +31,8 @@ struct PartsWindow: ListWindow {
       return ListContent.Line(spans: [number, Span(title, style)], itemIndex: index)
     }
     return ListContent(
-      title: scene.parts.lectureTitle?.onOneLine ?? "Lessons and questions", lines: lines,
+      title: WindowTitle(scene.parts.lectureTitle?.onOneLine ?? "Lessons and questions"),
+      lines: lines,
       selectedIndex: selectedItemIndex,
       detail: [detail(in: scene, width: min(width, Self.minimumWidth - 8))],
       keyHints: editor == nil

@@ -33,7 +33,7 @@ struct OutcomeWindow: ScrollingWindow {
     }
   }
 
-  func title(in scene: Scene) -> String { "Why this outcome" }
+  func title(in scene: Scene) -> WindowTitle { "Why this outcome" }
 
   /// Returns what did not fit on the screen, and then the evidence.
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {

@@ -37,7 +37,7 @@ struct SearchResultWindow: ScrollingWindow {
     }
   }
 
-  func title(in scene: Scene) -> String { title.escapingControlCharacters }
+  func title(in scene: Scene) -> WindowTitle { WindowTitle(title.escapingControlCharacters) }
 
   func plainModeLines(_ formatter: EventFormatter) -> [String] {
     (overlap.map { [OverlapFormatter($0, formatter).paragraph] } ?? []) + lines

@@ -62,10 +62,8 @@ struct FaultListWindow: ListWindow {
           )
         ],
       ] : [[Span(filter.noMatchMessage)]]
-    let name: String = "Remove a fault"
     return ListContent(
-      title: name + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs)),
-      caretColumn: filter.caretColumn(after: name),
+      title: filter.title("Remove a fault", placeholder: "", scene.glyphs),
       lines: matchingFaults.enumerated().map {
         ListContent.Line(
           spans: [

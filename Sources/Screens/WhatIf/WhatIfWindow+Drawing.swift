@@ -28,12 +28,11 @@ extension WhatIfWindow {
       case .action: ["Enter: apply  "]
       default: (hints + [""]).map { "Enter: apply  " + $0 }
       }
-    let name: String = "What if"
+    var title: WindowTitle = filter.title(
+      "What if", placeholder: " (type a few letters to search)", scene.glyphs)
+    if listing.unreadWordsRemark != nil { title.text += " (partial matches)" }
     return ListContent(
-      title: name
-        + (filter.isEmpty ? " (type a few letters to search)" : filter.titleSuffix(scene.glyphs))
-        + (listing.unreadWordsRemark == nil ? "" : " (partial matches)"),
-      caretColumn: filter.caretColumn(after: name),
+      title: title,
       lines: lines, selectedIndex: selectedItemIndex, detail: detail(scene, width),
       keyHints: firstFitting(
         width - 2, keyHints.map { scene.asciiIfNeeded("\($0)Esc: close") }),

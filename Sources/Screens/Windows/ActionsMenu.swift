@@ -80,8 +80,7 @@ struct ActionsMenu: ListWindow {
     let name: String =
       selectedItemName.sentenceCased + (scene.selectedCell.map { " at \($0.label)" } ?? "")
     return ListContent(
-      title: name + (filter?.titleSuffix(scene.glyphs) ?? ""),
-      caretColumn: filter?.caretColumn(after: name),
+      title: filter?.title(name, scene.glyphs) ?? WindowTitle(name),
       lines: menuActions.indices.map {
         ListContent.Line(
           spans: [

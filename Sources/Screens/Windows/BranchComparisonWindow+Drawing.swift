@@ -33,7 +33,7 @@ struct BranchComparisonDrawing: Drawing {
     let title =
       "\(branchNames.0) and \(branchNames.1), which split after step \(comparison.lastCommonStep)"
     _ = scene.drawFrame(
-      &buffer, region, title,
+      &buffer, region, WindowTitle(title),
       keys: "↑ ↓: branch  ← →: step  PgDn: more  Enter: switch  Esc: close")
     let (above, below, sideWidth) = comparisonLayout(region)
     let heading =

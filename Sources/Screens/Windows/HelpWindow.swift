@@ -9,12 +9,8 @@ struct HelpWindow: ScrollingWindow {
   var search: SearchFilter? { filter }
   var keyHints: String { "type to search  " + (filter.isEmpty ? "Tab: next section  " : "") }
 
-  var caretColumn: Int? { filter.caretColumn(after: Self.name) }
-
-  private static let name: String = "Keys and legend"
-
-  func title(in scene: Scene) -> String {
-    Self.name + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs))
+  func title(in scene: Scene) -> WindowTitle {
+    filter.title("Keys and legend", placeholder: "", scene.glyphs)
   }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {

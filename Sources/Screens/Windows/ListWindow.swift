@@ -9,9 +9,7 @@ struct ListContent {
     let itemIndex: Int?
   }
 
-  let title: String
-  /// The caret's column in the title, if the list can be searched.
-  var caretColumn: Int?
+  let title: WindowTitle
   let lines: [Line]
   let selectedIndex: Int
   /// The explanation of the selected item, which is wrapped to the window's width.
@@ -41,7 +39,8 @@ struct ListWindowLayout {
     let maxLineWidth = listContent.lines.map(\.spans.columns).max() ?? 0
     let innerWidth = max(
       min(
-        max(maxLineWidth, listContent.minimumWidth, listContent.title.columns), region.columns - 4),
+        max(maxLineWidth, listContent.minimumWidth, listContent.title.text.columns),
+        region.columns - 4),
       1)
     // Reserve a fixed number of rows for the explanation, so that the layout does not jump as the
     // selection moves.
@@ -74,8 +73,7 @@ extension ListWindow {
     let listContent: ListContent = listContent(in: scene)
     let layout: ListWindowLayout = ListWindowLayout(listContent, in: region)
     let innerRegion: Region = scene.drawFrame(
-      &buffer, layout.windowRegion, listContent.title, keys: listContent.keyHints,
-      caretColumn: listContent.caretColumn)
+      &buffer, layout.windowRegion, listContent.title, keys: listContent.keyHints)
     scene.drawList(&buffer, layout.list, selected: listContent.selectedLine) {
       listContent.lines[$0].spans
     }

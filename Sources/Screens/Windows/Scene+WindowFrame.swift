@@ -5,18 +5,16 @@ internal import PBFT
 extension Scene {
   /// Draws an empty window with its title and key hints, and returns the region inside the border.
   ///
-  /// The border also warns about disabled rules if there is room. A title with search text
-  /// has a `caretColumn`.
+  /// The border also warns about disabled rules if there is room.
   func drawFrame(
-    _ buffer: inout CellBuffer, _ area: Region, _ title: String, keys: String,
-    caretColumn: Int? = nil
+    _ buffer: inout CellBuffer, _ area: Region, _ title: WindowTitle, keys: String
   ) -> Region {
     buffer.fill(area)
     let innerRegion = buffer.drawBox(
-      area, title: [Span(" \(title) ", Style(.focus))], lines: glyphs.heavyLines,
+      area, title: [Span(" \(title.text) ", Style(.focus))], lines: glyphs.heavyLines,
       style: Style(.focus),
       ellipsis: glyphs.ellipsis)
-    let availableWidth = area.columns - 8 - title.columns
+    let availableWidth = area.columns - 8 - title.text.columns
     if let warningText = disabledRulesWarnings.first(where: { $0.columns <= availableWidth }) {
       buffer.put([Span(warningText, Style(.alert))], endingAt: area.endX - 2, y: area.y)
     }
@@ -25,7 +23,7 @@ extension Scene {
       endingAt: area.endX - 2,
       y: area.endY - 1,
       maxWidth: area.columns - 4, ellipsis: glyphs.ellipsis)
-    if let caretColumn {
+    if let caretColumn = title.caretColumn {
       buffer.caret = Position(x: min(area.x + 3 + caretColumn, area.endX - 3), y: area.y)
     }
     return innerRegion

@@ -6,25 +6,21 @@ internal import Language
 /// A scrollable text window that is sized to fit its lines.
 protocol ScrollingWindow: Window {
   var scrollOffset: Int { get set }
-  func title(in scene: Scene) -> String
+  func title(in scene: Scene) -> WindowTitle
   func lines(for region: Region, _ scene: Scene) -> [[Span]]
   /// The keyboard shortcuts specific to this window, shown in its bottom border.
   var keyHints: String { get }
-  /// The caret's column in the title, if the text can be searched.
-  var caretColumn: Int? { get }
 }
 
 extension ScrollingWindow {
   var keyHints: String { "" }
-  var caretColumn: Int? { nil }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
     let (area, wrappedLines, maxScroll) = windowLayout(region, lines(for: region, scene))
     let moreIndicator: String =
       scrollOffset < maxScroll ? "\(text(scene.glyphs.arrowDown)) more  " : ""
     let innerRegion: Region = scene.drawFrame(
-      &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints)Esc: close",
-      caretColumn: caretColumn)
+      &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints)Esc: close")
     scene.putLines(
       &buffer, Array(wrappedLines.dropFirst(min(scrollOffset, maxScroll))),
       in: innerRegion.inset(horizontally: 1))
@@ -76,7 +72,7 @@ struct TextWindow: ScrollingWindow {
   var linesAreParagraphs: Bool = false
   var scrollOffset: Int = 0
 
-  func title(in scene: Scene) -> String { title.escapingControlCharacters }
+  func title(in scene: Scene) -> WindowTitle { WindowTitle(title.escapingControlCharacters) }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
     linesAreParagraphs
@@ -91,7 +87,7 @@ struct QueryWindow: ScrollingWindow {
   var scrollOffset: Int = 0
   let showsCurrentStep: Bool = true
 
-  func title(in scene: Scene) -> String { query.text }
+  func title(in scene: Scene) -> WindowTitle { WindowTitle(query.text) }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
     scene.formatter.answer(

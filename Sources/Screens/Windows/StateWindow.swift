@@ -12,7 +12,7 @@ struct StateWindow: ScrollingWindow {
   let showsSelectedReplica: Bool = true
   let showsCurrentStep: Bool = true
 
-  func title(in scene: Scene) -> String { "State of \(scene.replica)" }
+  func title(in scene: Scene) -> WindowTitle { "State of \(scene.replica)" }
   /// Returns what the window must look up in the history: how many messages each client request has
   /// caused.
   func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [.costs] }

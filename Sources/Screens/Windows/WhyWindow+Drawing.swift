@@ -17,7 +17,7 @@ struct WhyWindowDrawing: Drawing {
     let keyHintText =
       "arrows: select\(layout.enterHint)\(layout.isTruncated ? "  PgDn: more" : "")  Esc: close"
     _ = scene.drawFrame(
-      &buffer, layout.area, layout.title, keys: keyHintText)
+      &buffer, layout.area, WindowTitle(layout.title), keys: keyHintText)
     scene.drawLines(&buffer, layout.answerRegion, layout.answerLines)
     drawPhaseGrid(&buffer, layout, replica, cell)
     let (reasonsArea, reasons) = (layout.reasonsArea, layout.reasonLines)

@@ -175,7 +175,7 @@ struct SettingWindow: ListWindow {
           itemIndex: suggestedValues.count))
     }
     return ListContent(
-      title: name, lines: lines, selectedIndex: selectedItemIndex,
+      title: WindowTitle(name), lines: lines, selectedIndex: selectedItemIndex,
       detail: explanationLines(in: scene),
       keyHints: acceptsTypedValue
         ? "Enter: select  Esc: close  or type a value" : "Enter: select  Esc: close")
