@@ -4,7 +4,7 @@ internal import Language
 /// Lets the keys work while a Chinese or Japanese input method is on.
 extension Model {
   /// Whether typed characters go into a command or a title, which keeps them as they are.
-  package var isEditingFreeText: Bool { isPromptOpen || window?.isEditingFreeText == true }
+  package var isEditingFreeText: Bool { window?.isEditingFreeText ?? isPromptOpen }
 
   /// Returns the key that was pressed to produce a character, unless the character itself is meant.
   func plainForm(of key: Key) -> Key {

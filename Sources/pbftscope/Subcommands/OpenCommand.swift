@@ -76,11 +76,11 @@ struct OpenCommand: ParsableCommand {
     let stateFolder = historyOptions.journal ? StateFolder() : nil
     // By default, show the introductory tour on the first start. Skip it if a file was given, in plain
     // mode, or if autosave is off.
-    if tour
-      ?? (!preferences.isPlain && file == nil && stateFolder?.checkAndRecordFirstRun() == true)
-    {
-      model.toggleTour()
+    func isTourDue() -> Bool {
+      guard !preferences.isPlain, file == nil, let stateFolder else { return false }
+      return stateFolder.checkAndRecordFirstRun()
     }
+    if tour ?? isTourDue() { model.toggleTour() }
     if let tab { model.start(on: tab) }
     let autosaveJournal = stateFolder.map { Journal(of: model, from: loadedRun, in: $0) }
     model.scenarioLibrary.isAutosaved = stateFolder != nil
