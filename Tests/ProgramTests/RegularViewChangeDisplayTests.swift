@@ -36,10 +36,14 @@ import TmuxSupport
   }
 
   @Test(arguments: [
-    ("crash R3", "are a quorum of 3. The change to view 1 is a regular one."),
+    ("crash R3", "are a quorum of 3. A regular view change leads to view 1."),
+    ("step", "in view 0. A regular view change leads to view 1."),
     ("crash R1", "makes it R1's turn as primary. R1 is down. The backups time out"),
-    ("crash R0", "the backups time out 2 s later. The change to view 2 is a regular one."),
-    ("end-view", "The view is ended by hand. The change to view 2 is a regular one."),
+    ("crash R0", "the backups time out 2 s later. A regular view change leads to view 2."),
+    (
+      "end-view",
+      "by hand. R1 takes over with 3 VIEW-CHANGEs. A regular view change leads to view 2."
+    ),
     ("load 300ms; run 2400ms", "in view 1. At 2.32 s, R0 starts a regular view change.\n"),
   ])
   func `an outcome distinguishes regular changes from failures`(commands: String, text: String)
@@ -61,6 +65,7 @@ import TmuxSupport
     ("world protocol=vr rotate=2s", "VR has no rotate setting"),
     ("world protocol=paxos rotate=2s", "implemented only for PBFT"),
     ("world rotate=0s", "expected 1 ms to 3600 s, or off"),
+    ("rotate 2s", "try `world rotate=2s`"),
     ("fire R1 rotate", "R1 has no rotate timer"),
   ])
   func `an impossible use is refused`(line: String, error: String) throws {
@@ -77,5 +82,11 @@ import TmuxSupport
     var lecture = try folder.open("own-lecture.pbft")
     lecture.present()
     #expect(try #require(lecture.caption).contains("A regular view change"))
+  }
+
+  @Test func `the rotation timer survives an undo`() throws {
+    var program = try HeadlessProgram(world: "rotate=2s")
+    program.type(":run 1s\n1cU:run 10s\n")
+    #expect(program.model.world.replicas.map(\.view) == Array(repeating: View(1), count: 4))
   }
 }

@@ -103,7 +103,7 @@ struct MechanismFormatter {
 
   private func regularChanges(to views: [View]) -> String {
     views.count == 1
-      ? "the change to \(formatter.label(views[0])) is a regular one"
+      ? "a regular view change leads to \(formatter.label(views[0]))"
       : "\(views.count) regular view changes take place"
   }
 

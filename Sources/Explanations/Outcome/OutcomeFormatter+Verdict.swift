@@ -50,12 +50,16 @@ extension OutcomeFormatter {
         world.viewChangeCount(from: View(0), to: outcome.progress.firstView) > 0
       return "\(results), with no \(hasChangedBefore ? "further " : "")\(viewChangeNoun)"
     }
-    guard starts.contains(where: { $0.event.step > last.acceptance.step }) else {
+    let laterViews: [View] = starts.filter { $0.event.step > last.acceptance.step }.map(\.view)
+    guard !laterViews.isEmpty else {
       return "\(results), in \(view)"
     }
     let earlier: View =
       starts.last { $0.event.step < last.acceptance.step }?.view ?? outcome.progress.firstView
-    return "\(results), in \(formatter.label(earlier)), and the cluster then moves to \(view)"
+    // Regular view changes have a sentence of their own.
+    let areRegular: Bool = laterViews.allSatisfy(outcome.progress.regularChanges.leadTo)
+    let sequel: String = areRegular ? "" : ", and the cluster then moves to \(view)"
+    return "\(results), in \(formatter.label(earlier))" + sequel
   }
 
   /// The slowest request's latency without faults, if the faults have lengthened it.

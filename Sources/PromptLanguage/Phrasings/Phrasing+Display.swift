@@ -110,7 +110,11 @@ extension Phrasing {
     Phrasing(
       "show", leading: "",
       ["tabnext|tabn|gt": "show $nexttab", "tabprevious|tabprev|tabp": "show $previoustab"]),
-    Phrasing("show", verbs: "", ["TAB [tab|page|view]": "show $1"]),
+    Phrasing(
+      "show", verbs: "", ["TAB [tab|page|view]": "show $1", "quorums NUMBER": "show quorums $1"]),
+    Phrasing(
+      "world", leading: "",
+      ["SETTINGNAME TIME|NUMBER": .error("a setting is written with =", "world $1=$2")]),
     Phrasing(
       "world", leading: "set",
       [
