@@ -52,7 +52,7 @@ import TmuxSupport
         }
       }
       for text in scenario.narrations(for: .plainMode) + others {
-        #expect(!text.contains(#/\b[pP]ress\b|[↑↓►●○]/#), "\(demo.name)")
+        #expect(!text.contains(#/\b[pP]ress\b|[↑↓►●○]| tab\b/#), "\(demo.name)")
       }
     }
   }
@@ -104,5 +104,51 @@ import TmuxSupport
     _ = program.enter("open \(folder.path)/week9.pbft", "", "")
     try folder.write("own.pbft", LectureFolder.lesson.replacing("Text 2", with: "Edited"))
     #expect(program.enter("reload").contains("stop 2 of 5: Edited."))
+  }
+
+  @Test func `a lesson prints its title, and the stop that a right answer leads to`() throws {
+    var program = try HeadlessProgram()
+    #expect(program.enter("open 6").contains("(Why PBFT needs n = 3f + 1 replicas)"))
+    let text = program.enter("", "3")
+    #expect(text.contains("# stop 2 of") && text.contains("Your answer is right."))
+    #expect(program.enter("", "").contains("to look, type `quorums 2`"))
+  }
+
+  @Test(arguments: ["world n=7\nshow network", "show cluster"])
+  func `steps are printed if no picture can take their place`(setUp: String) throws {
+    let folder = try LectureFolder()
+    try folder.write(
+      "own.pbft", setUp + "\nomit roles\nrequest alice \"put x 1\"\nrun 1s\nstop \"Done.\"\n")
+    var program = try HeadlessProgram()
+    #expect(program.enter("open \(folder.path)/own.pbft", "").contains("alice asks to"))
+  }
+
+  @Test func `lesson 0 lists the two quorums that it points at`() throws {
+    var program = try HeadlessProgram()
+    _ = program.enter("open 0")
+    let stop = (0..<33).map { _ in program.enter("") }.first { $0.contains("look at overlap") }
+    #expect(try #require(stop).contains("One has R0 and R1; the other has R0, R2 and R3."))
+  }
+
+  @Test func `going back in a task announces the command ahead, and leaving it does not`() throws {
+    var program = try HeadlessProgram()
+    _ = program.enter("open 2")
+    for _ in 0..<20 where program.model.lesson?.assignmentProgress == nil { _ = program.enter("") }
+    #expect(program.enter("fire R0 view-change", "back").contains("next: fire R0 view-change"))
+    let text = program.enter("step", "")
+    #expect(text.hasPrefix("the lesson goes back to step") && !text.contains("next: "))
+  }
+
+  @Test(arguments: [("world protocol=vr", "only for PBFT"), ("open 6", "choices are hidden")])
+  func `play-choice says why it is unavailable`(line: String, reason: String) throws {
+    var program = try HeadlessProgram()
+    #expect(program.enter(line, "play-choice").contains(reason))
+  }
+
+  @Test func `quorums with a number works in both front ends`() throws {
+    var program = try HeadlessProgram()
+    program.type(":run 1s\n:quorums 1\n")
+    #expect(program.model.tab == .quorums)
+    #expect(program.enter(":quorums 1").contains("COMMIT"))
   }
 }

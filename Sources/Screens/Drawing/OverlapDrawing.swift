@@ -109,6 +109,17 @@ struct OverlapDrawing: Drawing {
       + (key + [conclusion]).flatMap { $0.wrapped(width: width) }
   }
 
+  /// The picture in words.
+  var plainModeText: String {
+    guard isIntroductory else { return words.paragraph }
+    func list(_ ids: [ReplicaID]) -> String {
+      ids.uniqued().sorted().map(\.description).joinedAsList()
+    }
+    return
+      "Each version needs \(overlap.cluster.quorum) replicas. One has \(list(overlap.first.members)); "
+      + "the other has \(list(overlap.second.members))."
+  }
+
   /// The picture as a table for a web page.
   var summary: TabSummary {
     let rows: [Row] = rows(cellWidth: 6)

@@ -150,6 +150,8 @@ extension LessonDrawing {
         Span(
           "  \(mark) \(activeQuestion.question.text(of: guess))\(feedbackSuffix)",
           .fault))
+    } else if response.guess != nil, display.isPlainMode {
+      answerSpans.append(Span("  Your answer is right."))
     }
     lines += answerSpans.wrapped(width: width)
     lines += [Span(solution.explanationTexts.joined(separator: "; "))].wrapped(width: width)

@@ -34,12 +34,14 @@ extension Model {
     }
     if startsTask(line) { _ = perform(.next, [], printLine) }
     let startPosition: Moment = positionInHistory(ofStep: history.step)
+    let startStop: Int? = lesson?.latestStopIndex(in: history)
     let effect: UpdateEffect = respond(to: line, printLine)
     overlay = nil
     printNotice(output)
-    if positionInHistory(ofStep: history.step) != startPosition, upcomingCommand != nil,
-      !isAtLatestStop
-    {
+    let hasMoved: Bool = positionInHistory(ofStep: history.step) != startPosition
+    let hasReachedOtherStop: Bool =
+      isAtLatestStop && lesson?.latestStopIndex(in: history) != startStop
+    if hasMoved, !hasReachedOtherStop, upcomingCommand != nil {
       plainModeModel.commentary.upcomingCommandTexts.forEach(printLine)
     }
     return effect
@@ -188,9 +190,9 @@ extension Model {
   /// Runs `body`, then prints the simulation steps that it performed.
   ///
   /// If `body` deleted a history branch, or rewound without advancing again, prints the new
-  /// position instead.
+  /// position instead, in the second case after `rewindPrefix`.
   mutating func runAndPrintSteps(
-    _ printLine: (String) -> Void, _ body: (inout Model) -> UpdateEffect
+    _ printLine: (String) -> Void, rewindPrefix: String = "", _ body: (inout Model) -> UpdateEffect
   ) -> UpdateEffect {
     let (startPosition, branchCount) = (
       positionInHistory(ofStep: history.step), history.branches.count
@@ -207,7 +209,7 @@ extension Model {
     if history.step > commonStep {
       printSteps((commonStep + 1)...history.step, printLine)
     } else if commonStep < startPosition.step {
-      printLine(positionText)
+      printLine(rewindPrefix + positionText)
     }
     return effect
   }

@@ -41,14 +41,15 @@ extension Model {
 
   /// What takes the place of the picture at a stop: its description, or the commands that list it.
   private var pointedLines: [String] {
-    guard !lessonOmitsSteps else { return NetworkSnapshot(plainModeModel)?.plainModeLines ?? [] }
-    if let overlap = Scene(self).pointedOverlap?.overlap {
-      return [OverlapFormatter(overlap, exactTimeFormatter).paragraph]
+    let overlap: [String] = Scene(plainModeModel).pointedOverlap.map { [$0.plainModeText] } ?? []
+    if let picture = pictureInPlaceOfSteps { return picture.plainModeLines + overlap }
+    guard overlap.isEmpty else { return overlap }
+    var commands: [String] = currentLessonDisplay.highlights.compactMap(\.plainModeCommand)
+    if case .quorums(let n?) = currentLessonDisplay.tabSelection {
+      commands.insert("quorums \(n.number)", at: 0)
     }
-    let commands: [String] = currentLessonDisplay.highlights.compactMap(\.plainModeCommand)
-      .uniqued()
     return commands.isEmpty
-      ? [] : ["to look, type " + commands.map { "`\($0)`" }.joinedAsList(with: "or")]
+      ? [] : ["to look, type " + commands.uniqued().map { "`\($0)`" }.joinedAsList(with: "or")]
   }
 
   /// Prints the current question's choices or solution, or the current assignment's goals.
@@ -69,18 +70,21 @@ extension Model {
     printLine((offersChoice ? "type your choice, or " : "") + "press Enter for the answer")
   }
 
-  /// Whether the lesson leaves out parts of the cluster that the steps would speak of.
-  var lessonOmitsSteps: Bool {
-    preferences.printsStepSummaries
-      && currentLessonDisplay.omittedParts.contains { $0 != .neededVotes }
+  /// The picture of the network, if the lesson leaves out parts that the steps would speak of.
+  private var pictureInPlaceOfSteps: NetworkSnapshot? {
+    let omitsParts: Bool = currentLessonDisplay.omittedParts.contains { $0 != .neededVotes }
+    return omitsParts && preferences.printsStepSummaries ? NetworkSnapshot(plainModeModel) : nil
   }
+
+  var lessonOmitsSteps: Bool { pictureInPlaceOfSteps != nil }
 
   /// Moves in the lesson, and prints the steps on the way unless the stop that it reaches omits them.
   mutating func moveInLesson(_ printLine: (String) -> Void, _ move: (inout Model) -> UpdateEffect)
     -> UpdateEffect
   {
     var lines: [String] = []
-    let effect: UpdateEffect = runAndPrintSteps({ lines.append($0) }, move)
+    let effect: UpdateEffect = runAndPrintSteps(
+      { lines.append($0) }, rewindPrefix: "the lesson goes back to ", move)
     if !lessonOmitsSteps { lines.forEach(printLine) }
     return effect
   }

@@ -139,9 +139,10 @@ extension Model {
   {
     let previousLessonStopIndex: Int? = lesson?.latestStopIndex(in: history)
     let effect: UpdateEffect = moveInLesson(printLine) { $0.submitToPrompt(line, printLine) }
-    if effect == .none,
-      notice == nil || lesson?.latestStopIndex(in: history) != previousLessonStopIndex
-    {
+    guard effect == .none else { return effect }
+    if lesson?.latestStopIndex(in: history) != previousLessonStopIndex {
+      printNarration(printLine)
+    } else if notice == nil {
       printQuestion(printLine)
     }
     return effect

@@ -180,6 +180,7 @@ extension Model {
   }
 
   private mutating func playOtherChoice(_ arguments: [String], _ printLine: (String) -> Void) {
+    guard world.supports(.certificates) else { return showError(world.pbftOnlyMessage) }
     let n: SequenceNumber? = arguments.firstWordAsNumber.map { SequenceNumber($0) }
     guard arguments.count == (n == nil ? 0 : 1) else {
       return showError("expected \(PlainModeCommand.playChoice.usagePattern)")

@@ -63,7 +63,10 @@ extension EventLoop {
     }
     guard let (autosaveNote, run) = replaceSession(path, toLine: nil, by: read) else { return nil }
     let continueLessonHint = model.lesson == nil ? "" : "; \(model.hint(.nextLessonStop))"
-    model.showNotice("opened: \(path)\(continueLessonHint)\(autosaveNote)")
+    // Plain mode has no Start tab from which the user would know the title.
+    let title: String? = model.display.isPlainMode ? run.scenario.title : nil
+    let titleNote: String = title.map { " (\($0))" } ?? ""
+    model.showNotice("opened: \(path)\(titleNote)\(continueLessonHint)\(autosaveNote)")
     finishOpening(run)
     return run
   }

@@ -46,6 +46,9 @@ extension ViewChangeTab {
 
   /// Plays a choice in the latest view change, whatever the tab shows.
   static func playOtherChoice(for n: SequenceNumber?, _ context: inout ActionContext) {
+    guard !context.scene.couldGiveAnswerAway else {
+      return context.showError("other choices are hidden until every question and task is answered")
+    }
     var tab: ViewChangeTab = ViewChangeTab()
     tab.viewChangeEvents.follow(context.history)
     let table: ViewChangeTable = tab.table(in: context.scene)
