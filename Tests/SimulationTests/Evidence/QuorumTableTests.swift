@@ -119,6 +119,22 @@ import Testing
     #expect(replicaCount != 4 || messageCost.total == 29)
   }
 
+  @Test func `a later request's result does not mark an earlier request as accepted`() throws {
+    var settings = Settings()
+    settings.maxOutstanding = 2
+    var history = History(Configuration(settings: settings, scheme: .ideal))
+    let commands: [Command] = [
+      .cut(LinkPattern(from: nil, to: .client(alice))), .request(alice, .put(key: "x", value: "1")),
+      .run(.milliseconds(450)), .heal(nil), .request(alice, .put(key: "x", value: "2")),
+      .run(.milliseconds(500)),
+    ]
+    for command in commands { _ = try history.perform(command) }
+    let rows = [1, 2].flatMap {
+      QuorumTable(SequenceNumber($0), in: history.world, strays: []).replies
+    }
+    #expect(rows.map(\.isAccepted) == [false, true])
+  }
+
   @Test func `the quorum table shows the conflicting votes under an equivocating primary`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(
