@@ -24,6 +24,8 @@ import Testing
       var start = try ScreenDriver.withRuleDemos()
       try start.ask(keys)
       var items = MenuCatalogue(.init(replica: ReplicaID(0)), in: start.model).items
+      // An entry that stands for a key, such as the one for traffic, has no plan to compare.
+      items.removeAll { if case .action = $0.effect { true } else { false } }
       // The tests start from ideal signatures, and the program from real ones.
       items[try #require(items.firstIndex { $0.name == "scheme" })].effect = .setting(
         .scheme, "ideal")
