@@ -4,10 +4,10 @@ import Testing
 @testable import Screens
 
 @Suite struct `Items that have nothing to draw` {
-  @Test func `selecting a spare on the View change tab shows a notice`() throws {
+  @Test func `selecting a spare on the View change tab adds a line for it`() throws {
     var program = try HeadlessProgram(world: "spare=1")
     program.type("V4")
-    #expect(program.screen.text.contains("R4 is selected, but it is not a member in this view"))
+    #expect(program.screen.text.contains("R4 is not a member in this view"))
   }
 
   @Test(arguments: ["spare=1", "auth=macs", "protocol=vr", "protocol=paxos"], ["", "cO"])

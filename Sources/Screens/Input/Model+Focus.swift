@@ -37,11 +37,7 @@ extension Model {
   /// the Cluster tab.
   mutating func showReplica(_ id: ReplicaID) {
     selectReplica(id)
-    guard overlay == nil else { return }
-    if selection != .replica(id) { cursor.tab = .cluster }
-    if let reason = tabs[tab].reasonForOmitting(id, in: Scene(self)) {
-      notice = Notice("\(id) is selected, but \(reason)")
-    }
+    if overlay == nil, selection != .replica(id) { cursor.tab = .cluster }
   }
 
   /// Cycles the focus through the replicas.

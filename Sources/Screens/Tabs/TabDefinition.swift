@@ -33,8 +33,6 @@ protocol TabDefinition: Sendable {
 
   /// Returns the highlighted item, the target of keyboard commands.
   func selection(in scene: Scene) -> SelectedItem
-  /// Says why the tab does not draw a replica; nil if it does.
-  func reasonForOmitting(_ id: ReplicaID, in scene: Scene) -> String?
   /// Clears the tab's own selection; called when the user selects a replica.
   mutating func clearSelection()
   /// Returns the tab-specific actions for the selected item.
@@ -88,7 +86,6 @@ extension TabDefinition {
 
   static var requiresPBFT: Bool { false }
 
-  func reasonForOmitting(_ id: ReplicaID, in scene: Scene) -> String? { nil }
   mutating func clearSelection() {}
   func actions(in scene: Scene) -> [OfferedAction] { [] }
   static var listsMessages: Bool { false }

@@ -90,6 +90,8 @@ struct ViewChangeDrawing: Drawing {
     let footer: [ViewChangeLine] =
       table.hasBegun || table.sequences.isEmpty ? reserveRows([grid.footer]) : []
     let title: [ViewChangeLine] = reserveRows([titleLine(table, captions, width: size.columns)])
+    let nonMember: [ViewChangeLine] = reserveRows(
+      text: item == nil ? selectedNonMemberLine(table) : nil)
     let gapAbove: [ViewChangeLine] =
       size.rows >= table.members.count + 16 ? reserveRows([ViewChangeLine()]) : []
     let extraReplicaRowCount: Int = min(
@@ -132,8 +134,16 @@ struct ViewChangeDrawing: Drawing {
       heading + replicaLines + [
         grid.separator(remark: remarks.filter { !$0.isEmpty }.joined(separator: " "))
       ] + newViewLines + footer
-      + legend
+      + legend + nonMember
     return [title, stageLines, gapAbove, body, gapBelow, notes.lines].flatMap(\.self)
+  }
+
+  /// Shows the selected replica if it has no row, because the keys still act on it.
+  private func selectedNonMemberLine(_ table: ViewChangeTable) -> [Span]? {
+    let id: ReplicaID = scene.replica
+    let hasRow: Bool = table.viewChangeRows.contains { $0.sender == id }
+    guard !hasRow, scene.isSelected(id) else { return nil }
+    return [Span("\(id)", .plain.bold.reverse), Span(" is not a member in this view", .muted)]
   }
 
   /// Chooses the sentences below the table, which share the screen's rows of prose with the events.

@@ -74,11 +74,6 @@ struct ViewChangeTab: TabDefinition {
     }
   }
 
-  func reasonForOmitting(_ id: ReplicaID, in scene: Scene) -> String? {
-    let hasRow: Bool = table(in: scene).viewChangeRows.contains { $0.sender == id }
-    return hasRow ? nil : "it is not a member in this view"
-  }
-
   mutating func clearSelection() { (tableSelection, movesOn) = (nil, false) }
 
   mutating func showLatestViewChange() { (view, tableSelection, movesOn) = (nil, nil, true) }
