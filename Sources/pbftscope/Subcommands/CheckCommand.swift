@@ -64,7 +64,7 @@ struct CheckCommand: ParsableCommand {
     let stopCount: Int = parts.map(\.scenario.lessonStopCount).reduce(0, +)
     let questionCount: Int = parts.map(\.scenario.questions.count).reduce(0, +)
     return (parts.count > 1 ? "\(parts.count) parts, " : "")
-      + "\(stopCount) stops, \(questionCount) questions"
+      + "\(pluralised(stopCount, "stop")), \(pluralised(questionCount, "question"))"
   }
 
   /// Prints the problems and warnings of a lesson or of one part, and counts them.
