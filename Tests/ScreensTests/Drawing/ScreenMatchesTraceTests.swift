@@ -102,7 +102,7 @@ import Testing
   func `each in-flight message is either drawn or counted as not drawn`(
     _ cluster: String
   ) throws {
-    var (drawnCount, wellPositionedCount) = (0, 0)
+    var uncrowdedCount = 0
     try checkRandomRun(cluster, on: "N") { driver, context in
       let (network, screen, world) = (
         driver.network, draw(driver.model, driver.size), driver.model.world
@@ -137,18 +137,22 @@ import Testing
           world.now.microseconds - first.sent.microseconds,
           due.microseconds - first.sent.microseconds
         )
-        // A label's position on its link should show how far the message has travelled. Labels
-        // shift to avoid overlaps, so the test only requires most of them to be close.
-        if (label.region.x - 1...label.region.endX).contains(
-          start.x + (end.x - start.x) * elapsed / latency),
-          abs(label.region.y - start.y - (end.y - start.y) * elapsed / latency) <= 2
-        {
-          wellPositionedCount += 1
+        // A label shows how far its message has travelled, unless it must avoid something there.
+        let x = start.x + (end.x - start.x) * elapsed / latency
+        let y = start.y + (end.y - start.y) * elapsed / latency
+        let reach = label.region.columns + 1
+        let surroundings = Region(x: x - reach, y: y - 1, columns: 2 * reach + 1, rows: 3)
+        let isCrowded = regions.contains {
+          $0 != label.region && !$0.intersection(surroundings).isEmpty
         }
-        drawnCount += 1
+        guard !isCrowded else { continue }
+        #expect(
+          (label.region.x - 1...label.region.endX).contains(x) && abs(label.region.y - y) <= 1,
+          "\(context): #\(first.id) belongs at \(x), \(y)\n\(screen.text)")
+        uncrowdedCount += 1
       }
     }
-    #expect(drawnCount > Sweep.threshold(10) && wellPositionedCount * 3 > drawnCount * 2)
+    #expect(uncrowdedCount > Sweep.threshold(10))
   }
 
   @Test(arguments: clusterSettings)
