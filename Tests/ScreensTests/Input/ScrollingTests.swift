@@ -16,17 +16,22 @@ import Testing
       var driver = try ScreenshotState.changed.driver()
       driver.resize(columns, rows)
       driver.type(openingKey)
-      let screenAtTop = driver.render(columns, rows).text
+      // A key that cannot scroll shows a notice, which must not count as scrolling.
+      func screen() -> String {
+        driver.dismissNotice()
+        return driver.render(columns, rows).text
+      }
+      let screenAtTop = screen()
       // Do not press Page Down in the replica state window, where that key advances the simulation.
       if openingKey == "?" { driver.press(.pageDown, times: 70) }
       driver.press(.down, times: 100)
-      let screenAtBottom = driver.render(columns, rows).text
+      let screenAtBottom = screen()
       guard screenAtBottom != screenAtTop else { continue }
       keysOfScrolledWindows.append(openingKey)
       driver.press(.down)
-      #expect(driver.render(columns, rows).text == screenAtBottom, "\(openingKey)")
+      #expect(screen() == screenAtBottom, "\(openingKey)")
       driver.press(.up)
-      #expect(driver.render(columns, rows).text != screenAtBottom, "\(openingKey)")
+      #expect(screen() != screenAtBottom, "\(openingKey)")
     }
     // The replica state window fits on a 45-row screen without scrolling. The help window fits on
     // none of the tested screens.
