@@ -86,7 +86,8 @@ import TmuxSupport
 
   @Test func `the rotation timer survives an undo`() throws {
     var program = try HeadlessProgram(world: "rotate=2s")
-    program.type(":run 1s\n1cU:run 10s\n")
+    program.type(":run 1s\ncU")
+    #expect(program.enter("run 10s").contains("R0 is due for a regular view change"))
     #expect(program.model.world.replicas.map(\.view) == Array(repeating: View(1), count: 4))
   }
 }

@@ -7,7 +7,7 @@ import Testing
   @Test func `selecting a spare on the View change tab adds a line for it`() throws {
     var program = try HeadlessProgram(world: "spare=1")
     program.type("V4")
-    #expect(program.screen.text.contains("R4 is not a member in this view"))
+    #expect(program.screen.text.contains("R4 is not a member in view 1"))
   }
 
   @Test(arguments: ["spare=1", "auth=macs", "protocol=vr", "protocol=paxos"], ["", "cO"])

@@ -88,9 +88,7 @@ extension WaitAnalyser {
     .Behaviour?
   {
     guard
-      let slot = primary.log.slots.last(where: {
-        $0.batch?.requests.contains { isSameRequest($0, request) } == true
-      }),
+      let slot = primary.log.slots.last(where: { isIncluded(request, in: $0.batch) }),
       let proposal = slot.prePrepare
     else { return nil }
     return members.filter { $0.id != primary.id }.compactMap {
@@ -180,7 +178,7 @@ extension WaitAnalyser {
     var mostAdvanced: (phase: Phase, n: SequenceNumber, replica: ReplicaID)?
     for replica in replicas where replica.view == view && replica.isActive {
       for slot in replica.log.slots
-      where slot.batch?.requests.contains(where: { isSameRequest($0, request) }) == true
+      where isIncluded(request, in: slot.batch)
         && slot.prePrepare != nil
         && slot.sequence > replica.lastExecuted
         && world.settings(at: slot.sequence).members.epoch == view.epoch
@@ -271,5 +269,10 @@ extension WaitAnalyser {
     return Reason(
       .notProposed(primary.id, primary.view, n),
       [whyNotResent(.replica(primary.id), .replica(primary.id))])
+  }
+
+  private func isIncluded(_ request: Request, in batch: Batch?) -> Bool {
+    guard let batch else { return false }
+    return batch.requests.contains { isSameRequest($0, request) }
   }
 }

@@ -112,12 +112,10 @@ struct OverlapDrawing: Drawing {
   /// The picture in words.
   var plainModeText: String {
     guard isIntroductory else { return words.paragraph }
-    func list(_ ids: [ReplicaID]) -> String {
-      ids.uniqued().sorted().map(\.description).joinedAsList()
-    }
+    let first: String = EventFormatter.list(overlap.first.members.sorted())
+    let second: String = EventFormatter.list(overlap.second.members.sorted())
     return
-      "Each version needs \(overlap.cluster.quorum) replicas. One has \(list(overlap.first.members)); "
-      + "the other has \(list(overlap.second.members))."
+      "Each version needs \(overlap.cluster.quorum) replicas. One has \(first); the other has \(second)."
   }
 
   /// The picture as a table for a web page.

@@ -143,7 +143,10 @@ struct ViewChangeDrawing: Drawing {
     let id: ReplicaID = scene.replica
     let hasRow: Bool = table.viewChangeRows.contains { $0.sender == id }
     guard !hasRow, scene.isSelected(id) else { return nil }
-    return [Span("\(id)", .plain.bold.reverse), Span(" is not a member in this view", .muted)]
+    return [
+      Span("\(id)", .plain.bold.reverse),
+      Span(" is not a member in view \(table.view.name)", .muted),
+    ]
   }
 
   /// Chooses the sentences below the table, which share the screen's rows of prose with the events.
