@@ -10,6 +10,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
   case fourth = "0.4"
   case fifth = "0.5"
   case sixth = "0.6"
+  case seventh = "0.7"
 
   /// Orders releases from the oldest to the newest.
   package static func < (lhs: Release, rhs: Release) -> Bool {
@@ -23,7 +24,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
     case .third: 2
     case .fourth: 3
     case .fifth: 4
-    case .sixth: 5
+    case .sixth, .seventh: 5
     }
   }
 
@@ -39,6 +40,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
     case .fourth: "3de9497f"
     case .fifth: "c716de72"
     case .sixth: "e3b8bcd9"
+    case .seventh: "9f4c38ae"
     }
   }
 }

@@ -52,6 +52,18 @@ import Testing
       migratedSession.history.branches.map(\.notes) == oldSession.history.branches.map(\.notes))
   }
 
+  @Test(arguments: files("lectures"))
+  func `an old lecture opens with all its parts`(file: String) throws {
+    let partCount = try RepositoryFiles.text(of: file).split(separator: "\n").count {
+      $0.hasPrefix("part ")
+    }
+    let path = RepositoryFiles.path(file)
+    let check = try Program.shell("'\(Program.path)' check '\(path)'")
+    #expect(check.status == 0, "\(check.output)")
+    let list = try Program.shell("echo parts | '\(Program.path)' '\(path)' --plain --no-journal")
+    #expect(list.output.contains("\(partCount). "), "\(list.output)")
+  }
+
   @Test
   func `an old session containing a network repair is loaded with its history and notes intact`()
     throws
