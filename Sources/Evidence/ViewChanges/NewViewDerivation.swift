@@ -146,10 +146,23 @@ extension ViewChangeRecord {
     newViews.isEmpty
       ? [
         NewViewDerivation(
-          from: viewChangesForNewView(in: world), nil, rulesOff: world.rulesOff,
+          from: provisionalViewChanges(in: world), nil, rulesOff: world.rulesOff,
           under: world.settings(of: view))
       ]
       : newViews.map { derivation(of: $0, in: world) }
+  }
+
+  /// Returns the VIEW-CHANGEs collected so far, with the one that the new primary has yet to make.
+  ///
+  /// V always includes the new primary's own (§4.4), so a forecast without it could be wrong. With
+  /// MACs, there is no forecast before a quorum has arrived.
+  private func provisionalViewChanges(in world: World) -> [ViewChange] {
+    let collected: [ViewChange] = viewChangesForNewView(in: world)
+    guard !collected.isEmpty, !world.settings.usesMACs, let primary = newPrimary(in: world),
+      !world.isCrashed(primary.id), let own = primary.prospectiveViewChange(for: view)
+    else { return collected }
+    let othersNeeded: Int = world.settings(of: view).voteThresholds.newView - 1
+    return [own] + collected.filter { $0.replica != primary.id }.prefix(othersNeeded)
   }
 
   /// Returns the derivation of a NEW-VIEW's set O under the rules that applied when it was sent.

@@ -26,6 +26,9 @@ package struct RequestFates: Sendable {
   /// The step from which the value no longer changes, if the history has reached it.
   package private(set) var finalStep: Int?
 
+  /// Whether the new primary has yet to make the VIEW-CHANGE that the fates already count on.
+  package var isOwnViewChangePending: Bool { !isDecided && chooser?.view ?? view < view }
+
   private init(_ view: View, before world: World, _ choice: (v: [ViewChange], o: Selection)?) {
     (self.view, primary) = (view, world.settings(of: view).primary(of: view))
     let (grid, replicas): (LogGrid, [Replica]) = (LogGrid(world), Array(world.pbftReplicas))

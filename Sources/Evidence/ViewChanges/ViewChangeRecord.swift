@@ -104,7 +104,7 @@ package struct ViewChangeRecord: Sendable {
     crashTolerantViewChange = CrashTolerantViewChange(view: view, replicaCount: replicaCount)
     for traceEvent in pastEvents where traceEvent.step <= world.step { record(traceEvent) }
     addUnsentViewChanges(world)
-    if usesMACs { removeReplacedViewChanges() }
+    removeReplacedViewChanges()
     newViews = newViews.filter { !$0.isWithheld } + newViews.filter(\.isWithheld)
     viewChanges.sort { ($0.sender, $0.variantIndex) < ($1.sender, $1.variantIndex) }
   }

@@ -16,9 +16,10 @@ extension ViewChangeTable {
     }
     markLaterViewChanges(in: world)
     newViewRows = derivations.indices.map { newViewRow($0, in: world) }
+    let collectedCount: Int = record.viewChangesForNewView(in: world).count
     let hasQuorum: Bool =
       derivations[0].areProposalsDetermined
-      && derivations[0].viewChanges.count >= world.settings(of: view).voteThresholds.newView
+      && collectedCount >= world.settings(of: view).voteThresholds.newView
     completedStageCount =
       newViewRows[0].status == .sent
       ? 3

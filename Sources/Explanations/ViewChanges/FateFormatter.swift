@@ -66,11 +66,18 @@ struct FateFormatter {
   private func reason(_ fate: RequestFate) -> String {
     switch fate.decision {
     case .checkpointed(let n): "the view starts from checkpoint \(n.number)"
-    case .kept:
-      "\(fate.reporters.with("report")) it as prepared"
-        + (omission(fate).map { ", although " + $0 } ?? "")
+    case .kept: report(fate) + (omission(fate).map { ", although " + $0 } ?? "")
     case .replaced: reasonForLoss(fate)
     }
+  }
+
+  private func report(_ fate: RequestFate) -> String {
+    let senders: [ReplicaID] = fate.reporters.filter {
+      $0 != all.primary || !all.isOwnViewChangePending
+    }
+    return senders.isEmpty
+      ? "\(primary) prepared it, and always uses its own VIEW-CHANGE"
+      : "\(senders.with("report")) it as prepared"
   }
 
   private func reasonForLoss(_ fate: RequestFate) -> String {

@@ -21,6 +21,16 @@ extension Replica {
     advanceViewChange(&effects)
   }
 
+  /// Returns the VIEW-CHANGE that this replica would send if it left for view v now (§4.4).
+  package func prospectiveViewChange(for v: View) -> ViewChange? {
+    guard v > view else { return nil }
+    var copy: Replica = self
+    var effects: [Effect] = []
+    copy.startViewChange(to: v, &effects)
+    for case .broadcast(.viewChange(let viewChange)) in effects { return viewChange }
+    return nil
+  }
+
   /// Stops working in the current view and sets the view to v, without becoming active in v yet.
   ///
   /// Every change of view, other than by reconfiguration or restart, starts with this call.
