@@ -35,6 +35,12 @@ package struct LogCell: Hashable, Sendable {
   /// Whether the user keeps the messages for this entry from the replica.
   package var isHeldBack: Bool = false
 
+  package init(state: State, digest: Digest? = nil, otherDigests: [Digest] = []) {
+    self.state = state
+    self.digest = digest
+    self.otherDigests = otherDigests
+  }
+
   /// Whether the replica holds a proposal that it has yet to execute.
   package var isInProgress: Bool { digest != nil && state != .reached(.executed) }
 
@@ -45,6 +51,12 @@ package struct LogCell: Hashable, Sendable {
     default: digest
     }
   }
+}
+
+/// Consecutive sequence numbers at which one replica's log has the same state.
+package struct LogStretch: Hashable, Sendable {
+  package let sequences: ClosedRange<SequenceNumber>
+  package let lastCell: LogCell
 }
 
 extension LogCell {
@@ -61,7 +73,7 @@ extension LogCell {
       state = progress.earlierView == nil ? .reached(phase) : .reachedInEarlierView(phase)
     case (_, nil): return nil
     }
-    self.init(
-      state: state, digest: state == .withheld ? nil : progress.digest, votes: progress.votes)
+    self.init(state: state, digest: state == .withheld ? nil : progress.digest)
+    votes = progress.votes
   }
 }

@@ -16,7 +16,7 @@ package final class LogGrid: Sendable {
     package var isRun: Bool { sequences.lowerBound < sequences.upperBound }
 
     /// Returns a run whose sequence numbers are all like this column.
-    package func repeated(over range: ClosedRange<SequenceNumber>) -> Column {
+    fileprivate func repeated(over range: ClosedRange<SequenceNumber>) -> Column {
       Column(
         sequences: range, cells: cells.map { LogCell(state: $0.state) }, disagreement: nil,
         isInProgress: isInProgress)
@@ -31,13 +31,20 @@ package final class LogGrid: Sendable {
   }
 
   package let logs: [ReplicaLog]
+  /// The first sequence number that the cluster has yet to execute or, if it is idle, its last one.
+  package let front: SequenceNumber
   private let forks: Set<SequenceNumber>
   private let world: World
 
   package init(_ world: World) {
     let executed: SequenceNumber = world.lastExecutedByCluster
     self.world = world
-    logs = world.machines.map { ReplicaLog($0, in: world, executedByCluster: executed) }
+    let clusterView: ClusterView = world.clusterView
+    logs = world.machines.map {
+      ReplicaLog($0, in: world, executedByCluster: executed, clusterView: clusterView)
+    }
+    let isNextProposed: Bool = logs.contains { $0.entries[executed.next] != nil }
+    front = isNextProposed || executed == .zero ? executed.next : executed
     // Of the forks that have left every log, the first is kept.
     let discarded: SequenceNumber = logs.compactMap(\.watermarks?.lowerBound).min() ?? .zero
     let allForks: [SequenceNumber] = world.forkedSequences
@@ -65,18 +72,24 @@ package final class LogGrid: Sendable {
       isInProgress: isInProgress)
   }
 
-  /// Divides the axis, up to at least `minimumEnd`, into as few columns as possible.
-  ///
-  /// No run crosses a watermark or checkpoint, or includes a disagreement or one of `singles`. A
-  /// run counts as fetched if its end does, because a state covers all earlier sequence numbers.
-  package func runs(through minimumEnd: SequenceNumber = .zero, singles: [SequenceNumber] = [])
-    -> [Column]
+  /// The lowest sequence number at which correct replicas executed different requests.
+  package var firstFork: SequenceNumber? { forks.min() }
+
+  package func stretches(of log: ReplicaLog, in range: ClosedRange<SequenceNumber>) -> [LogStretch]
   {
+    log.stretches(in: range, world)
+  }
+
+  /// Divides the axis into as few columns as possible.
+  ///
+  /// No run crosses a watermark or checkpoint, or includes a disagreement. A run counts as fetched
+  /// if its end does, because a state covers all earlier sequence numbers.
+  package func runs() -> [Column] {
     func edges(of numbers: some Sequence<SequenceNumber>) -> [SequenceNumber] {
       numbers.flatMap { [$0 + -1, $0] }
     }
-    var fixedEnds: Set<SequenceNumber> = Set(edges(of: singles + forks))
-    var ends: Set<SequenceNumber> = [max(end, minimumEnd)]
+    var fixedEnds: Set<SequenceNumber> = Set(edges(of: forks))
+    var ends: Set<SequenceNumber> = [end]
     for log in logs {
       fixedEnds.formUnion(log.unstableCheckpoints)
       fixedEnds.formUnion(

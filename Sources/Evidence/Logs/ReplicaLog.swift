@@ -9,6 +9,8 @@ package final class ReplicaLog: Sendable {
     case crashed
     case fetchingState
     /// The cluster has executed this many sequence numbers more than the replica.
+    ///
+    /// A replica that only waits for punctual messages is not behind, and has no gap.
     case behind(Int)
     /// Later entries cannot be executed, because this one is missing.
     case gap(SequenceNumber)
@@ -24,13 +26,16 @@ package final class ReplicaLog: Sendable {
   package let unstableCheckpoints: [SequenceNumber]
   package let lastExecuted: SequenceNumber
   package let status: Status?
+  package let view: ReplicaView
   /// The cells that differ from what the watermarks and `lastExecuted` imply.
   let entries: [SequenceNumber: LogCell]
   /// The sequence number up to which a missing proposal is a gap.
   let lastExpected: SequenceNumber
   private let pbftLog: Log?
 
-  init(_ id: ReplicaID, in world: World, executedByCluster: SequenceNumber) {
+  init(
+    _ id: ReplicaID, in world: World, executedByCluster: SequenceNumber, clusterView: ClusterView
+  ) {
     let replica: Replica? = world.pbftReplica(id)
     let stable: SequenceNumber = replica?.lastStableCheckpoint ?? .zero
     let executed: SequenceNumber = world.lastExecuted(of: id)
@@ -38,9 +43,14 @@ package final class ReplicaLog: Sendable {
     watermarks = replica.map { $0.lowWatermark...$0.highWatermark }
     stableCheckpoint = stable > .zero ? stable : nil
     unstableCheckpoints = replica?.ownCheckpoints.map(\.sequence).filter { $0 > stable } ?? []
-    entries = Self.entries(of: id, replica, in: world)
+    view = ReplicaView(of: id, in: world, clusterView: clusterView)
+    let entries: [SequenceNumber: LogCell] = Self.entries(of: id, replica, in: world)
+    self.entries = entries
 
     let lastUsed: SequenceNumber = entries.keys.reduce(executed, max)
+    func isOnTime(through last: SequenceNumber) -> Bool {
+      world.isMerelyLast(id, for: executed.next...last, entries: entries)
+    }
     let isMember: Bool = world.members.contains(id)
     lastExpected = max(lastUsed, stable, isMember ? executedByCluster : .zero)
     status =
@@ -50,9 +60,11 @@ package final class ReplicaLog: Sendable {
         nil
       } else if replica?.transfer != nil {
         .fetchingState
-      } else if executed < executedByCluster {
+      } else if executed < executedByCluster, !isOnTime(through: executedByCluster) {
         .behind(executedByCluster.number - executed.number)
-      } else if executed < lastUsed, entries[executed.next] == nil {
+      } else if executed < lastUsed, entries[executed.next] == nil,
+        !isOnTime(through: executed.next)
+      {
         .gap(executed.next)
       } else {
         lastUsed == replica?.highWatermark ? .full : nil
@@ -71,6 +83,23 @@ package final class ReplicaLog: Sendable {
       cell.batchSize = count
     }
     return cell
+  }
+
+  /// Divides a range into stretches of one state; a checkpoint that is not stable ends a stretch.
+  func stretches(in range: ClosedRange<SequenceNumber>, _ world: World) -> [LogStretch] {
+    var ends: [SequenceNumber] = [lastExecuted, lastExpected, range.upperBound]
+    ends += unstableCheckpoints + entries.keys.flatMap { [$0 + -1, $0] }
+    if let watermarks { ends += [watermarks.lowerBound, watermarks.upperBound] }
+    var stretches: [LogStretch] = []
+    for last in Set(ends.filter(range.contains)).sorted() {
+      let cell: LogCell = cell(at: last, in: world, recallsExecution: false)
+      var first: SequenceNumber = stretches.last?.sequences.upperBound.next ?? range.lowerBound
+      if stretches.last?.lastCell.state == cell.state, !unstableCheckpoints.contains(first + -1) {
+        first = stretches.removeLast().sequences.lowerBound
+      }
+      stretches.append(LogStretch(sequences: first...last, lastCell: cell))
+    }
+    return stretches
   }
 
   private func impliedCell(at n: SequenceNumber, in world: World, _ recallsExecution: Bool)
