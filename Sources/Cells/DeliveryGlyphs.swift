@@ -37,7 +37,7 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   package var leftReorderingMark: Unicode.Scalar
 
   static let unicode = DeliveryGlyphs(
-    accepted: "✓", stored: "○", notNeeded: "≡", rejected: "✗", lost: "⊘", withheld: "◇", held: "■",
+    accepted: "✓", stored: "○", notNeeded: "+", rejected: "✗", lost: "⊘", withheld: "◇", held: "■",
     rightArrowhead: "►", leftArrowhead: "◄", inFlightMarker: "•", unknown: "?",
     duplicateArrowTail: "◎",
     duplicateArrowShaft: "═",

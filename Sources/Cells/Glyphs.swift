@@ -65,6 +65,8 @@ package struct Glyphs: Hashable, Sendable {
 
   /// Marks the primary of the view.
   package var primary: Unicode.Scalar
+  /// Marks a replica that still acts as the primary of a view that the cluster has left.
+  package var oldPrimary: Unicode.Scalar { isASCII ? "?" : "☆" }
   /// Marks a crashed replica.
   package var crashed: Unicode.Scalar
   /// Marks a Byzantine replica.

@@ -1,28 +1,30 @@
 /// The symbols of the log grid, each of which differs from the others without colour.
 package struct LogGlyphs: Hashable, Sendable {
-  /// Three shapes that rise with the phase: a bar, a triangle and a block.
+  /// One, two and three bars. They are thin, so that they cut no hole into a filled cell.
   package let proposed, prepared, committed: Unicode.Scalar
   package let gap, withheld, tentative, rolledBack, checkpointed, fetched: Unicode.Scalar
   package let stableCheckpoint, unstableCheckpoint: Unicode.Scalar
   /// The sign before the number of requests in a batch.
   package let times: Unicode.Scalar
   package let heldBack: Unicode.Scalar
+  /// The null request, in a cell that is too narrow for the word.
+  package let nullRequest: Unicode.Scalar
   /// The brackets around an entry that a VIEW-CHANGE reports as prepared.
   package let reportStart, reportEnd: Unicode.Scalar
   /// Marks a fork in the logs, or a wrong result that a client has accepted.
   package let violation: Unicode.Scalar
 
   static let unicode: LogGlyphs = LogGlyphs(
-    proposed: "▂", prepared: "◢", committed: "▇", gap: "□", withheld: "◇", tentative: "≈",
-    rolledBack: "←", checkpointed: "░", fetched: "↓", stableCheckpoint: "▼",
-    unstableCheckpoint: "▽", times: "×", heldBack: "■", reportStart: "‹", reportEnd: "›",
-    violation: "!")
+    proposed: "−", prepared: "=", committed: "≡", gap: "□", withheld: "◇", tentative: "≈",
+    rolledBack: "←", checkpointed: "─", fetched: "↓", stableCheckpoint: "▼",
+    unstableCheckpoint: "▽", times: "×", heldBack: "■", nullRequest: "∅", reportStart: "‹",
+    reportEnd: "›", violation: "!")
 
   static let ascii: LogGlyphs = LogGlyphs(
     proposed: "_", prepared: "=", committed: "#", gap: "%", withheld: "/", tentative: "^",
-    rolledBack: "<", checkpointed: ":", fetched: "v", stableCheckpoint: "@",
-    unstableCheckpoint: "o", times: "&", heldBack: "|", reportStart: "{", reportEnd: "}",
-    violation: "x")
+    rolledBack: "<", checkpointed: "-", fetched: "v", stableCheckpoint: "@",
+    unstableCheckpoint: "o", times: "&", heldBack: "|", nullRequest: "0", reportStart: "{",
+    reportEnd: "}", violation: "x")
 }
 
 extension Glyphs {

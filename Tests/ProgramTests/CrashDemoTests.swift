@@ -19,7 +19,7 @@ extension ProgramInTerminal {
       while !runningProgram.hasExecuted(3, at: 2, in: 1) {
         try runningProgram.press(.character(" "), "Space")
         if runningProgram.model.tab != .cluster { try runningProgram.type("C") }
-        runningProgram.expectPanesMatchReplicas(try await runningProgram.waitUntilScreenMatches())
+        runningProgram.expectLogsMatchReplicas(try await runningProgram.waitUntilScreenMatches())
       }
       let lastStep = runningProgram.model.history.step
       #expect(lastStep > 100)
@@ -29,12 +29,12 @@ extension ProgramInTerminal {
 
       while runningProgram.model.history.step < lastStep {
         try runningProgram.press(.right, "Right")
-        runningProgram.expectPanesMatchReplicas(try await runningProgram.waitUntilScreenMatches())
+        runningProgram.expectLogsMatchReplicas(try await runningProgram.waitUntilScreenMatches())
       }
       #expect(runningProgram.hasExecuted(3, at: 2, in: 1))
       while runningProgram.model.history.step > 0 {
         try runningProgram.press(.left, "Left")
-        runningProgram.expectPanesMatchReplicas(try await runningProgram.waitUntilScreenMatches())
+        runningProgram.expectLogsMatchReplicas(try await runningProgram.waitUntilScreenMatches())
       }
     }
   }
@@ -46,33 +46,34 @@ extension MirroredTerminal {
     return replica.lastExecuted.number >= sequence && replica.view.number == view
   }
 
-  /// Checks that each pane on the screen shows its replica's view, watermarks and phases.
-  fileprivate func expectPanesMatchReplicas(_ screen: String) {
-    let rows = screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst()
-    let paneWidth = size.columns / 4
-    for (index, replica) in model.world.replicas.enumerated() {
-      let pane = rows.drop { !$0.hasPrefix("┌") && !$0.hasPrefix("┏") }.map {
-        String($0.dropFirst(index * paneWidth).prefix(paneWidth))
-      }
-      .prefix { !$0.hasPrefix("└") && !$0.hasPrefix("┗") }.joined(separator: "\n")
-      let context = "R\(index) at step \(model.history.step) of \(size.columns)x\(size.rows)"
-
-      let viewMatch = pane.firstMatch(of: #/view (\d+)/#)
-      #expect(viewMatch.flatMap { Int($0.output.1) } == replica.view.number, "view of \(context)")
-      let log = rows.first { $0.hasPrefix(" R\(index) ") } ?? ""
-      #expect(
-        log.contains("h=\(replica.lowWatermark.number) H=\(replica.highWatermark.number)"),
-        "\(context)")
-      let slotRows = pane.matches(of: #/(\d+) +[A-Z] +(pre-prepared|prepared|committed|executed)/#)
-      let expectsSlotRows =
+  /// Checks that each log on the screen shows its replica's view, watermarks and phases.
+  fileprivate func expectLogsMatchReplicas(_ screen: String) {
+    let rows = screen.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+      .drop { !$0.hasPrefix(" logs") }
+    func column(of index: String.Index, in row: String) -> Int { row[..<index].count }
+    let heading = rows.first ?? ""
+    let columns = heading.matches(of: #/\d+/#).map {
+      (n: SequenceNumber(Int($0.output) ?? 0), x: column(of: $0.range.lowerBound, in: heading))
+    }
+    let marks: [Phase: Substring] = [.prePrepared: "−", .prepared: "=", .committed: "≡"]
+    for replica in model.world.replicas {
+      let context = "\(replica.id) at step \(model.history.step)\n\(screen)"
+      let lines = rows.drop { !$0.hasPrefix(" \(replica.id) ") }.prefix(2)
+      let log = lines.first ?? ""
+      let view = log.firstMatch(of: #/v(?:iew )?(?:\d+►)?(\d+)/#)
+      #expect(view.flatMap { Int($0.output.1) } == replica.view.number, "\(context)")
+      let low = "h=\(replica.lowWatermark.number)"
+      let high = "H=\(replica.highWatermark.number)"
+      #expect(lines.contains { $0.contains(low) && $0.contains(high) }, "\(context)")
+      let cells = log.matches(of: #/[A-G] ?([−=≡✓])/#)
+      let hasEntries =
         replica.lastExecuted > .zero || replica.log.slots.contains { $0.prePrepare != nil }
-      #expect(log.contains(#/[A-Z] ?[▂◢▇✓]/#) == expectsSlotRows, "\(context): \(log)")
-      #expect(!slotRows.isEmpty || pane.contains(#/no proposal|pre-prep\./#), "\(context): \(pane)")
-      for match in slotRows {
-        let n = SequenceNumber(Int(match.output.1) ?? 0)
-        #expect(
-          match.output.2 == (n <= replica.lastExecuted ? "executed" : replica.phase(of: n).name),
-          "\(n) at \(context)")
+      #expect(cells.isEmpty != hasEntries, "\(context)")
+      for cell in cells {
+        let x = column(of: cell.range.lowerBound, in: log) + 1
+        let n = columns.min { abs($0.x - x) < abs($1.x - x) }?.n ?? .zero
+        let expected = n <= replica.lastExecuted ? "✓" : marks[replica.phase(of: n)]
+        #expect(cell.output.1 == expected, "\(n) at \(context)")
       }
     }
   }

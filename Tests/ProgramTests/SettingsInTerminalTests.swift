@@ -32,7 +32,7 @@ extension ProgramInTerminal {
     @Test func `command-line options override the settings file`() async throws {
       let terminal = try terminal("theme light\nascii on\nmouse off\n")
       try terminal.runProgram("--theme dark --no-ascii --mouse")
-      try await terminal.waitForText("R0 ★ [")
+      try await terminal.waitForText("R0 ★")
       #expect(try terminal.colouredScreen().contains("48;5;234m"))
       #expect(try terminal.expandFormat("#{mouse_any_flag}") == "1")
     }

@@ -95,8 +95,11 @@ class WebPageTest(BrowserTest):
     def test_the_logs_show_each_replicas_own_window(self):
         self.open(export("9-checkpoints", "9-checkpoints.html"), "#stop-7")
         rows = ["".join(row.split()) for row in self.find(".logs table").text.splitlines()]
-        self.assertRegex(rows[1], r"^R0★░+▼\[C✓D✓▽··\]h=2H=6$")
-        self.assertRegex(rows[2], r"^R1░+▼\[····\]h=4H=8$")
+        self.assertRegex(rows[1], r"^R0★v0─+▼\[C✓D✓▽··\]h=2H=6$")
+        self.assertRegex(rows[2], r"^R1v0─+▼\[····\]h=4H=8$")
+        fills = [self.find(f".logs {part} .cell.executed").value_of_css_property("background-color") for part in ("table", "p")]
+        self.assertEqual(fills[0], fills[1])
+        self.assertNotEqual(fills[0], self.find(".logs .cell.free").value_of_css_property("background-color"))
         self.save_picture("page-logs")
 
     def test_a_click_shows_the_fields_and_the_verdict(self):

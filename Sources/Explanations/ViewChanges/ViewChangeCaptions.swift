@@ -91,7 +91,7 @@ package struct ViewChangeCaptions: Sendable {
 
   /// The two-line heading of the sender column.
   package var senderHeading: [String] {
-    [replicationProtocol.viewChangeVoteKind.rawValue, pbftFormatter == nil ? "from" : "from (V)"]
+    [replicationProtocol.viewChangeVoteKind.rawValue, "from"]
   }
 
   /// The two-line heading of the column that shows each sender's checkpoint (PBFT) or its last view
@@ -136,21 +136,18 @@ package struct ViewChangeCaptions: Sendable {
     table.derivations.first?.rows.first(where: isDisputed)?.sequence
   }
 
-  /// Returns the label, such as `NEW-VIEW (O)`, of the row at `index` in `table.newViewRows`.
+  /// Returns the label, such as `NEW-VIEW`, of the row at `index` in `table.newViewRows`.
   package func name(ofResult index: Int) -> String {
     let name: String =
       replicationProtocol.hasBallots
       ? "new log"
       : replicationProtocol.viewChangeKinds[replicationProtocol.viewChangeKinds.count - 1].rawValue
-    return table.newViewRows.count > 1
-      ? "\(name) \(index + 1)" : pbftFormatter == nil ? name : "\(name) (O)"
+    return table.newViewRows.count > 1 ? "\(name) \(index + 1)" : name
   }
 
   /// Returns a short label for a row's status, such as `timed out`; the label may be empty.
   package func statusLabel(for row: ViewChangeTable.Row) -> String {
-    if row.isUnusedByPrimary, !row.isFalsified {
-      return pbftFormatter == nil ? "not used" : "not in V"
-    }
+    if row.isUnusedByPrimary, !row.isFalsified { return "not used" }
     return switch row.status {
     case .timedOut: "timed out"
     case .regularChange: "scheduled"

@@ -78,9 +78,6 @@ enum GlyphShapes {
     case "▐": rectanglePath(x, top, width / 2, height)
     case "▀": rectanglePath(left, top, width, height / 2)
     case "▄": rectanglePath(left, y, width, height / 2)
-    case "◢": "M\(left) \(top + height)h\(width)v-\(height * 2 / 3)z"
-    case "▂": rectanglePath(left, top + height - height / 4, width, height / 4)
-    case "▇": rectanglePath(left, top + height / 8, width, height - height / 8)
     case "░": dotPatternPath(left, top, every: 6)
     case "▒": dotPatternPath(left, top, every: 4)
     case _ where Braille.codePoints.contains(glyph.value): braillePath(glyph.value, left, top)

@@ -25,6 +25,13 @@ struct FigureColour: Hashable {
     .requestB: FigureColour("request-b", "#b04a00"),
     .requestC: FigureColour("request-c", "#7b2aa0"),
     .requestD: FigureColour("request-d", "#006b54"),
+    .prePreparedCell: FigureColour("cell pre-prepare", "#0b57b0"),
+    .preparedCell: FigureColour("cell prepare", "#9a5b00"),
+    .committedCell: FigureColour("cell commit", "#006b54"),
+    .executedCell: FigureColour("cell executed", plain.hex),
+    .freeCell: FigureColour("cell free quiet", muted.hex),
+    .missingCell: FigureColour("cell free leader", "#7a5200"),
+    .newViewCell: FigureColour("cell view-change", "#7b2aa0"),
   ]
 
   private init(_ cssClass: String, _ hex: String) { (self.cssClass, self.hex) = (cssClass, hex) }

@@ -37,6 +37,22 @@ extension Role {
   package static let requestB = Role(20)
   package static let requestC = Role(21)
   package static let requestD = Role(22)
+  /// The bright fills of log cells in progress, in the colours of their phases.
+  package static let prePreparedCell: Role = Role(23)
+  package static let preparedCell: Role = Role(24)
+  package static let committedCell: Role = Role(25)
+  /// The calm fill of an executed entry.
+  package static let executedCell: Role = Role(26)
+  /// An unused slot between the watermarks.
+  package static let freeCell: Role = Role(27)
+  /// A slot whose entry is missing, incomplete or rolled back.
+  package static let missingCell: Role = Role(28)
+  /// An entry of a NEW-VIEW.
+  package static let newViewCell: Role = Role(29)
+  /// The selection or a lesson's pointer on a bright cell, always used with reverse video.
+  ///
+  /// Where a bright cell is itself drawn in reverse video, this role cancels that.
+  package static let brightCellMarker: Role = Role(30)
 
   /// Creates the colour role for a request.
   ///

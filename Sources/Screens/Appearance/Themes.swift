@@ -27,7 +27,8 @@ package enum Themes {
         plain: 252, muted: 246, headerText: 255, headerBackground: 24, frame: 243, focus: 255,
         prePrepare: 75, prepare: 178, commit: 49, viewChange: 225, fault: 167, client: 250,
         checkpointAndCatchUp: 147, leader: 220, label: 110, key: 222, lesson: 230,
-        requestColours: [51, 208, 135, 230])),
+        requestColours: [51, 208, 135, 230], executedText: 194, executedFill: 22, freeText: 247,
+        freeFill: 236)),
     sixteen: darkSixteenColourAttributes, monochrome: monochromeEmphasis)
 
   package static let light = Theme(
@@ -38,7 +39,8 @@ package enum Themes {
         plain: 234, muted: 241, headerText: 231, headerBackground: 24, frame: 244, focus: 16,
         prePrepare: 27, prepare: 130, commit: 23, viewChange: 54, fault: 88, client: 238,
         checkpointAndCatchUp: 60, leader: 94, label: 24, key: 94, lesson: 18,
-        requestColours: [26, 131, 52, 17])),
+        requestColours: [26, 131, 52, 17], executedText: 234, executedFill: 114, freeText: 241,
+        freeFill: 254)),
     sixteen: lightSixteenColourAttributes, monochrome: monochromeEmphasis)
 
   package static let highContrast = Theme(
@@ -49,7 +51,8 @@ package enum Themes {
         plain: 231, muted: 251, headerText: 16, headerBackground: 231, frame: 250, focus: 231,
         prePrepare: 75, prepare: 226, commit: 49, viewChange: 225, fault: 203, client: 231,
         checkpointAndCatchUp: 189, leader: 220, label: 231, key: 228, lesson: 231,
-        requestColours: [51, 178, 141, 230])),
+        requestColours: [51, 178, 141, 230], executedText: 231, executedFill: 22, freeText: 251,
+        freeFill: 236)),
     sixteen: darkSixteenColourAttributes, monochrome: monochromeEmphasis)
 
   /// A theme without colour, even on a colour terminal.
@@ -67,6 +70,7 @@ package enum Themes {
     let checkpointAndCatchUp, leader, label, key, lesson: UInt8
     /// The four colours that are assigned to requests in turn.
     let requestColours: [UInt8]
+    let executedText, executedFill, freeText, freeFill: UInt8
   }
 
   /// Builds a theme's table of text attributes, indexed by `Role.rawValue`.
@@ -74,6 +78,18 @@ package enum Themes {
     func attributes(_ colour: UInt8, _ emphasis: Emphasis = []) -> TextAttributes {
       TextAttributes(.index(colour), on: .index(background), emphasis: emphasis)
     }
+    func filled(_ fill: UInt8, text: UInt8 = background, _ emphasis: Emphasis = .bold)
+      -> TextAttributes
+    {
+      TextAttributes(.index(text), on: .index(fill), emphasis: emphasis)
+    }
+    let cells: [TextAttributes] = [
+      filled(colours.prePrepare), filled(colours.prepare), filled(colours.commit),
+      filled(colours.executedFill, text: colours.executedText, []),
+      filled(colours.freeFill, text: colours.freeText, []),
+      filled(colours.freeFill, text: colours.key), filled(colours.viewChange),
+      attributes(colours.focus, .bold),
+    ]
     return [
       attributes(colours.plain), attributes(colours.muted),
       TextAttributes(
@@ -86,12 +102,12 @@ package enum Themes {
       attributes(colours.leader, .bold),
       attributes(colours.label), attributes(colours.key, .bold), attributes(colours.lesson, .bold),
       attributes(colours.key),
-    ] + colours.requestColours.map { attributes($0, .bold) }
+    ] + colours.requestColours.map { attributes($0, .bold) } + cells
   }
 
   /// The text attributes for dark terminals with 8 or 16 colours, indexed by `Role.rawValue`.
   ///
-  /// The terminal's own background colour is kept.
+  /// The terminal's own background colour is kept, so only reverse video can fill a cell.
   private static let darkSixteenColourAttributes: [TextAttributes] = [
     TextAttributes(), TextAttributes(), TextAttributes(emphasis: [.reverse, .bold]),
     TextAttributes(.index(1), emphasis: [.reverse, .bold]),
@@ -106,6 +122,11 @@ package enum Themes {
     TextAttributes(.index(3)),
     TextAttributes(.index(6), emphasis: .bold), TextAttributes(.index(3), emphasis: .bold),
     TextAttributes(.index(5), emphasis: .bold), TextAttributes(.index(2), emphasis: .bold),
+    TextAttributes(.index(6), emphasis: .reverse), TextAttributes(.index(3), emphasis: .reverse),
+    TextAttributes(.index(2), emphasis: .reverse), TextAttributes(.index(2)),
+    TextAttributes(emphasis: .underline), TextAttributes(.index(3), emphasis: .underline),
+    TextAttributes(.index(5), emphasis: [.reverse, .bold]),
+    TextAttributes(emphasis: [.reverse, .bold]),
   ]
 
   /// The text attributes for light terminals with 8 or 16 colours, indexed by `Role.rawValue`.
@@ -124,18 +145,26 @@ package enum Themes {
       .maintenanceMessage: TextAttributes(blue), .leader: TextAttributes(blue, emphasis: .bold),
       .label: TextAttributes(blue), .key: bold, .lesson: bold, .notice: TextAttributes(magenta),
       .requestA: TextAttributes(blue), .requestB: TextAttributes(magenta), .requestC: bold,
-      .requestD: TextAttributes(red),
+      .requestD: TextAttributes(red), .prePreparedCell: TextAttributes(blue, emphasis: .reverse),
+      .preparedCell: TextAttributes(magenta, emphasis: .reverse),
+      .committedCell: TextAttributes(emphasis: .reverse),
+      .freeCell: TextAttributes(emphasis: .underline),
+      .missingCell: TextAttributes(magenta, emphasis: .underline),
+      .newViewCell: TextAttributes(blue, emphasis: [.reverse, .bold]),
+      .brightCellMarker: TextAttributes(emphasis: [.reverse, .bold]),
     ]
-    return (0...Role.requestD.rawValue).map { attributesByRole[Role($0)] ?? .standard }
+    return (0...Role.brightCellMarker.rawValue).map { attributesByRole[Role($0)] ?? .standard }
   }()
 
   /// The text emphasis, such as bold or underline, for a screen without colour, indexed by
   /// `Role.rawValue`.
   ///
-  /// The protocol phases have no emphasis, because letters and shapes distinguish them.
+  /// The protocol phases have no emphasis, because letters and shapes distinguish them. A log cell
+  /// in progress is in reverse video, and an empty slot is underlined.
   private static let monochromeEmphasis: [Emphasis] = [
     [], [], [.reverse, .bold], [.reverse, .bold, .underline], [], .bold,
     [], [], [], [], .bold, [], [], [], .bold, .underline, .bold, .bold, .bold,
     .bold, .bold, .bold, .bold,
+    .reverse, .reverse, .reverse, [], .underline, [.underline, .bold], .reverse, [.reverse, .bold],
   ]
 }

@@ -77,14 +77,17 @@ extension Scene {
     case .instruction: return rowsAboveInstruction
     case .events:
       // Between two stops, the events take the rows of the lesson's text, so that nothing moves.
-      let usualRows: Int = lessonPanel?.usualRowCount ?? (hasOwnProse ? 2 : usualTextRows)
+      let usualRows: Int = lessonPanel?.usualRowCount ?? (needsTextRow ? 2 : usualTextRows)
       let rows: Int = max(usualRows, 2 + commentary.noteRowCount(bodyRegion.columns))
       return min(rows, BodyLayout.maxProseRows - (showsNextEvent ? 1 : 0))
     }
   }
 
-  /// Whether the tab explains its table in sentences, which leaves fewer rows for the events.
-  private var hasOwnProse: Bool { tab == .viewChange || tab == .quorums }
+  /// Whether the tab needs one of the events' rows, for its own sentences or the legend of its logs.
+  private var needsTextRow: Bool {
+    let lacksRowForLegend: Bool = bodyRegion.rows - usualTextRows == totalReplicaCount + 1
+    return tab == .viewChange || tab == .quorums || tab == .cluster && lacksRowForLegend
+  }
 
   fileprivate var showsInFlightList: Bool {
     guard !omitsDetails else { return false }

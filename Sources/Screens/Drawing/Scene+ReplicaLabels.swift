@@ -21,22 +21,42 @@ extension Scene {
   /// Returns a replica's title, such as `R0 ★ primary` or `R0 ✗ CRASHED`; a status that does not
   /// fit is omitted.
   func title(_ id: ReplicaID, width: Int) -> Span {
+    markedName(id, width: width, statuses: statusTexts(id))
+  }
+
+  /// Returns a replica's name with its marks, such as `R0 ★`, and the first status that fits.
+  func markedName(_ id: ReplicaID, width: Int, statuses: [String] = []) -> Span {
     let isPrimary: Bool = world.isLeading(id) && !omitsRoles
+    let isOld: Bool = isPrimary && isInOldView(id)
     let statusGlyph: Unicode.Scalar? =
-      world.isCrashed(id)
-      ? glyphs.crashed
-      : isPrimary ? glyphs.primary : world.isFaulty(id) ? glyphs.faulty : nil
+      if world.isCrashed(id) {
+        glyphs.crashed
+      } else if isPrimary {
+        isOld ? glyphs.oldPrimary : glyphs.primary
+      } else {
+        world.isFaulty(id) ? glyphs.faulty : nil
+      }
     let name: String = "\(id)" + (statusGlyph.map { " " + text($0) } ?? "")
     let nameWithFaultMark: String =
       name + (isPrimary && world.isFaulty(id) ? text(glyphs.faulty) : "")
     let style: Style =
       world.isCrashed(id) || world.isFaulty(id)
-      ? .fault : isPrimary ? Style(.leader) : .plain.bold
+      ? .fault : isOld ? .muted : isPrimary ? Style(.leader) : .plain.bold
     return Span(
-      firstFitting(
-        width, statusTexts(id).map { "\(name) \($0)" } + [nameWithFaultMark, name, "\(id)"]),
+      firstFitting(width, statuses.map { "\(name) \($0)" } + [nameWithFaultMark, name, "\(id)"]),
       style
     ).highlighted(if: highlights.includes(.name, of: id))
+  }
+
+  /// Returns a replica's role or fault without its name; empty if it does not fit.
+  func roleLabel(_ id: ReplicaID, width: Int) -> Span {
+    Span(
+      firstFitting(width, statusTexts(id) + [""]),
+      world.isCrashed(id) || world.isFaulty(id) ? .fault : .muted)
+  }
+
+  private func isInOldView(_ id: ReplicaID) -> Bool {
+    ReplicaView(of: id, in: world, clusterView: clusterView).isOld
   }
 
   /// Returns the title for a replica that is drawn without a border.
@@ -95,6 +115,7 @@ extension Scene {
     if world.isFaulty(id) { return ["faulty"] }
     if omitsRoles { return [] }
     let role: String = world.summary(of: id).role
+    if world.isLeading(id), isInOldView(id) { return ["old \(role)"] }
     guard let replica = world.pbftReplica(id) else { return [role] }
     if let membershipTexts = membershipStatusTexts(replica) { return membershipTexts }
     if !replica.isActive { return replica.isPrimary ? ["next primary", "changing"] : ["backup"] }
@@ -213,6 +234,11 @@ extension Scene {
     let messageTexts: [String] =
       similarFaults.areAlike || affectsAllPeers
       ? zip(directedLabels, labels).flatMap { [$0, $1] } : directedLabels + labels
+    // A fault on one peer's links is that peer's, so here it must not appear without the peer's name.
+    let belongsToPeer: Bool =
+      peers.count == 1 && similarFaults.areAlike && condition.kind != .partitioned
+      && condition.links.contains { $0.from != node && $0.to != node }
+      && condition.links.allSatisfy { $0.from == peers[0] || $0.to == peers[0] }
     let linkTexts: [String] = [
       "\(conditionName) link \(directionText)", "\(conditionName) \(directionText)",
       "\(conditionName) links",
@@ -220,9 +246,15 @@ extension Scene {
     let exactTexts: [String] =
       similarFaults.areAlike || messageTexts.isEmpty ? ["\(condition.text) \(directionText)"] : []
     let texts: [String] =
-      condition.kind == .partitioned
-      ? ["\(conditionName) \(directionText)", condition.kindName, conditionName]
-      : exactTexts + (messageTexts.isEmpty ? linkTexts : messageTexts) + [conditionName, "links"]
+      if condition.kind == .partitioned {
+        ["\(conditionName) \(directionText)", condition.kindName, conditionName]
+      } else if belongsToPeer {
+        exactTexts + (labels.isEmpty ? Array(linkTexts.dropLast()) : directedLabels) + [
+          directionText
+        ]
+      } else {
+        exactTexts + (messageTexts.isEmpty ? linkTexts : messageTexts) + [conditionName, "links"]
+      }
     return [
       Span(
         firstFitting(width, appendingTimeout(timeout, to: texts)),

@@ -28,7 +28,7 @@ extension Scene {
     case (_, .tentative): Span(phaseName, Style(.client, .bold))
     case (.executed, _): Span("\(phaseName) \(text(glyphs.done))", .success)
     case (.committed, _), (.chosen, _): Span(phaseName, Style(.commit, .bold))
-    case (.prepared, _): Span(phaseName, Style(.prepare, .bold))
+    case (.prepared, _), (.logged, _): Span(phaseName, Style(.prepare, .bold))
     case (nil, _): Span(phaseName, .muted)
     default: Span(phaseName, Style(.prePrepare, .bold))
     }
@@ -133,6 +133,13 @@ extension Scene {
     let shortName: String = votes.kind == .viewChange ? "new view" : "votes"
     return Span(
       firstFitting(width, ["\(name) \(countText)", "\(shortName) \(countText)", countText]))
+  }
+
+  /// Returns a vote count for a cell of the logs, in digits if the dots do not fit; else nothing.
+  func voteText(_ votes: VoteCount, width: Int) -> String {
+    let digits: [String] =
+      omits(.neededVotes) ? [] : ["\(votes.receivedCount)/\(votes.requiredCount)"]
+    return firstFitting(width, [voteLabel(votes, width: width).text] + digits + [""])
   }
 
   /// Returns a label with the votes collected for the request's next phase.

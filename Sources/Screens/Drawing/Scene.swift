@@ -57,6 +57,7 @@ final class Scene: SharedState {
   private(set) lazy var overview: Diagnosis = diagnosis(.overview)
   private(set) lazy var statusResponseIDs: Set<Int> = history.statusResponseIDs
   private(set) lazy var logGrid: LogGrid = LogGrid(world)
+  private(set) lazy var clusterView: ClusterView = world.clusterView
   private(set) lazy var forkedSequences: [SequenceNumber] = world.forkedSequences
   /// The sequence number whose progress every tab shows.
   private(set) lazy var focusedSequence: SequenceNumber =

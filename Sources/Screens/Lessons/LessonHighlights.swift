@@ -62,33 +62,42 @@ package struct LessonHighlights: Sendable {
     includesEvent || includesAtAnyReplica(.reads) || includesAtAnyReplica(.links)
   }
 
-  /// Whether the items need the cards (true) or the diagram (false); nil if both show them equally.
-  var needsCards: Bool? {
-    var (isOnCard, isArrow): (Bool, Bool) = (false, false)
-    for target in targets {
-      switch target {
-      case .sent(let pattern):
-        // The diagram leaves out STATUS messages and the like, in every protocol.
-        if let kind = pattern.filter.kind, kind.role(in: .pbft) == .move, !kind.transfersState {
-          return true
-        }
-        isArrow = true
-      case .replicas(_, .name), .replicas(_, .log), .replicas(_, .watermarks), .cluster,
-        .inProtocol:
-        break
-      case .replicas(_, .view), .replicas(_, .sequence), .milestone, .client: isOnCard = true
-      case .replicas, .timer, .rule, .message: return true
-      }
+  /// Whether the lesson points at messages that the diagram draws.
+  var includesArrow: Bool {
+    targets.contains { target in
+      guard case .sent(let pattern) = target else { return false }
+      return !Self.isLeftOutOfDiagram(pattern)
     }
-    return isArrow ? false : isOnCard ? true : nil
   }
 
-  /// Whether the lesson points at a fact about a replica that the log grid does not show.
-  var includesItemOutsideGrid: Bool {
-    targets.contains {
-      switch $0 {
-      case .replicas(_, .name), .replicas(_, .log), .replicas(_, .sequence): false
-      case .replicas, .timer: true
+  /// The diagram leaves out STATUS messages and the like, in every protocol.
+  private static func isLeftOutOfDiagram(_ pattern: LinkPattern) -> Bool {
+    guard let kind = pattern.filter.kind else { return false }
+    return kind.role(in: .pbft) == .move && !kind.transfersState
+  }
+
+  /// Returns whether the lesson points at something that neither the logs nor the diagram show.
+  ///
+  /// The logs count votes only in tall rows.
+  func needsCards(beside logs: [ReplicaLog], showingVotes: Bool) -> Bool {
+    targets.contains { target in
+      switch target {
+      case .replicas(let ids, let part):
+        logs.contains { log in
+          (ids.isEmpty || ids.contains(log.id)) && !log.shows(part, withVotes: showingVotes)
+        }
+      case .sent(let pattern): Self.isLeftOutOfDiagram(pattern)
+      case .rule: true
+      case .milestone, .timer, .client, .message, .cluster, .inProtocol: false
+      }
+    }
+  }
+
+  /// Whether the lesson points at something in the row of the clients and the messages in flight.
+  var includesClientOrMessage: Bool {
+    targets.contains { target in
+      switch target {
+      case .client, .timer(.client, _), .sent: true
       default: false
       }
     }
@@ -140,6 +149,18 @@ package struct LessonHighlights: Sendable {
       guard case .sent(let pattern) = target, pattern.to == nil else { return false }
       return pattern.filter.matches(kind, view, nil)
         && [nil, .replica(sender)].contains(pattern.from)
+    }
+  }
+}
+
+extension ReplicaLog {
+  /// Returns whether this log's row in the grid shows a part of its replica.
+  fileprivate func shows(_ part: HighlightTarget.ReplicaPart, withVotes: Bool) -> Bool {
+    switch part {
+    case .name, .log, .sequence, .view, .watermarks, .timers: true
+    case .viewChanges: withVotes
+    case .checkpoint: stableCheckpoint != nil || !unstableCheckpoints.isEmpty
+    case .timeout, .values, .reads, .links, .event: false
     }
   }
 }

@@ -15,7 +15,7 @@ extension Model {
     if let replica = requestedDisplay.selectedReplica { cursor.select(replica) }
     // A highlighted name looks selected, so the keys act on it unless this stop has its own `focus`.
     let pointedItems: LessonHighlights = LessonHighlights(requestedDisplay.highlights, in: world)
-    if pointedItems.needsCards != nil { display.wantsCards = nil }
+    if !pointedItems.isEmpty { display.chosenPicture = nil }
     let named: [ReplicaID] = world.machines.filter { pointedItems.includes(.name, of: $0) }
     let previousFocus: ReplicaID? =
       stopIndex == 0 ? nil : lesson.displaySettingsByStop[stopIndex - 1].selectedReplica

@@ -5,87 +5,113 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
+/// The line below the logs that explains their colours and symbols.
 extension LogGridDrawing {
-  private typealias Entry = (mark: Span, meaning: String)
+  private typealias Entry = (mark: Span, meanings: [String])
 
-  /// Returns a line that explains the symbols on the screen, leaving out the common ones if it must.
-  func legendLine(width: Int, keys: [(action: ClusterAction, meaning: String)] = []) -> [Span] {
-    let keyEntries: [Entry] = keys.filter {
-      scene.keys.binding(.onTab($0.action))?.keys.isEmpty == false
+  /// Returns the phases, which are always the same, and then the other symbols on the screen.
+  ///
+  /// The rarest symbols come first, and `hints` about keys end the line if there is room.
+  func legendLine(width: Int, hints: [[String]] = []) -> [Span] {
+    var line: [Span] = cells.phaseLegend(width: width)
+    for (mark, meanings) in visibleEntries + hints.map({ (Span(""), $0) }) {
+      let prefix: [Span] = mark.text.isEmpty ? ["  "] : ["  ", mark, " "]
+      let freeWidth: Int = width - line.columns - prefix.columns
+      guard let meaning = meanings.first(where: { $0.columns <= freeWidth }) else { continue }
+      line += prefix + [Span(meaning, .muted)]
     }
-    .map { (Span("press " + scene.keyLabel(.onTab($0.action)), .muted), $0.meaning) }
-    var line: [Span] = []
-    var freeWidth: Int = width + 2
-    for (mark, meaning) in visibleEntries + keyEntries
-    where mark.columns + meaning.columns + 3 <= freeWidth {
-      line += [mark, Span(" \(meaning)  ", .muted)]
-      freeWidth -= mark.columns + meaning.columns + 3
-    }
-    if !line.isEmpty { line[line.count - 1].text.removeLast(2) }
     return line
   }
 
   private var visibleEntries: [Entry] {
-    var states: [LogCell.State] = []
-    var (hasEarlierView, hasBatch, hasOtherRequest): (Bool, Bool, Bool) = (false, false, false)
-    for cell in axis.columns.lazy.flatMap(\.column.cells) {
-      var state: LogCell.State = cell.state
-      if case .reachedInEarlierView(let phase) = state {
-        (state, hasEarlierView) = (.reached(phase), true)
-      }
-      if !states.contains(state) { states.append(state) }
-      hasOtherRequest = hasOtherRequest || !cell.otherDigests.isEmpty
-      hasBatch = hasBatch || cell.batchSize != nil
-    }
-    var entries: [Entry] = []
-    func add(_ mark: Span, _ meaning: String, if isVisible: Bool) {
-      if isVisible { entries.append((mark, meaning)) }
-    }
-    func add(_ candidates: [LogCell.State]) {
-      entries += candidates.filter(states.contains).map {
-        (symbols.symbol(of: $0), formatter.name(of: $0))
-      }
-    }
+    let shown: [LogCell] = contents.flatMap { $0?.cells ?? [] } + cellsInFolds
+    let disagreements: [LogGrid.Disagreement] = contents.compactMap { $0?.disagreement }
     let logs: [ReplicaLog] = scene.logGrid.logs
-    let disagreements: [LogGrid.Disagreement] = axis.columns.compactMap(\.column.disagreement)
+    var entries: [Entry] = []
+    func add(_ mark: Span, _ meanings: String..., if isVisible: Bool) {
+      if isVisible { entries.append((mark, meanings)) }
+    }
     add(
-      .symbol(glyphs.log.violation, Style(.alert)), "executed different requests",
+      .symbol(glyphs.log.violation, Style(.alert)), "executed different requests", "fork",
       if: disagreements.contains(.fork))
     add(
       .symbol(glyphs.notEqualSign, Style(.alert)), "conflict",
-      if: disagreements.contains(.conflict) || hasOtherRequest
-    )
-    if !world.forgedDigests.isEmpty,
-      let forged = axis.columns.flatMap(\.column.cells).flatMap({
-        [$0.digest].compactMap(\.self) + $0.otherDigests
-      })
-      .first(where: world.forgedDigests.contains)
-    {
-      entries.append((scene.colouredLetter(forged, padded: false), "forged"))
+      if: disagreements.contains(.conflict) || shown.contains { !$0.otherDigests.isEmpty })
+    if let forged = forgedDigest(in: shown) {
+      entries.append((scene.colouredLetter(forged, padded: false), ["forged"]))
     }
-    add(Milestone.all(in: settings.protocol).dropLast().map { .reached($0) })
     add(
-      Span(LogColumnDrawing.earlierViewMark, Style(.viewChange, .bold)),
-      "old \(formatter.terms.view)", if: hasEarlierView)
+      Span(LogCellDrawing.earlierViewMark, Style(.viewChange, .bold)),
+      "from an earlier \(formatter.terms.view)", "earlier \(formatter.terms.view)",
+      if: shown.contains { if case .reachedInEarlierView = $0.state { true } else { false } })
+    add(.symbol(glyphs.log.heldBack, .plain), "held back", if: shown.contains(where: \.isHeldBack))
+    for state in Self.unusualStates where shown.contains(where: { $0.state == state }) {
+      let meanings: [String?] = [formatter.name(of: state), cells.word(for: state, width: .max)]
+      entries.append((cells.symbol(of: state), meanings.compactMap(\.self)))
+    }
+    let abbreviatesNull: Bool = cells.width < "null +".utf8.count
     add(
-      symbols.heldMark, "held back",
-      if: axis.columns.contains { $0.column.cells.contains(where: \.isHeldBack) })
-    add([.tentative, .rolledBack, .incomplete, .gap, .fetched, .withheld])
-    add(Span(text(glyphs.log.times) + "n"), "batch of n", if: hasBatch)
+      .symbol(glyphs.log.nullRequest, .plain), "null request", "null",
+      if: abbreviatesNull && shown.contains { $0.digest == Batch.null.digest })
     add(
-      symbols.checkpointSymbol(isStable: false), "checkpoint not stable",
+      Span(text(glyphs.log.times) + "n"), "batch of n", if: shown.contains { $0.batchSize != nil })
+    add(
+      Span(text(glyphs.received) + text(glyphs.incomplete)), "votes", if: size.isTall)
+    add(
+      scene.checkpointSymbol(isStable: false), "checkpoint not stable", "not stable yet",
       if: logs.contains { !$0.unstableCheckpoints.isEmpty })
-    let discardedText: String = states.contains(.checkpointed) ? text(glyphs.log.checkpointed) : ""
     add(
-      Span(discardedText + text(glyphs.log.stableCheckpoint), Style(.maintenanceMessage)),
-      "stable checkpoint", if: logs.contains { $0.stableCheckpoint != nil })
-    add([.reached(.executed)])
+      scene.checkpointSymbol(isStable: true), "stable checkpoint", "checkpoint",
+      if: logs.contains { $0.stableCheckpoint != nil })
     add(Span("[ ]", Style(.focus)), "watermarks", if: logs[0].watermarks != nil)
     return entries
   }
+
+  /// A cell for each state that the folds show between a replica's watermarks.
+  private var cellsInFolds: [LogCell] {
+    let grid: LogGrid = scene.logGrid
+    return axis.columns.filter(\.isFolded).flatMap { column in
+      grid.logs.filter { $0.watermarks?.lowerBound ?? .zero < column.sequences.upperBound }
+        .flatMap { grid.stretches(of: $0, in: column.sequences) }
+        .map { LogCell(state: $0.lastCell.state) }
+    }
+  }
+
+  private static let unusualStates: [LogCell.State] = [
+    .tentative, .rolledBack, .incomplete, .gap, .fetched, .withheld,
+  ]
+
+  private func forgedDigest(in shown: [LogCell]) -> Digest? {
+    guard !world.forgedDigests.isEmpty else { return nil }
+    return shown.flatMap { [$0.digest].compactMap(\.self) + $0.otherDigests }
+      .first(where: world.forgedDigests.contains)
+  }
 }
 
-extension LogColumnDrawing {
+extension LogCellDrawing {
+  /// Returns each phase of the protocol with its mark, on its fill.
+  func phaseLegend(width: Int) -> [Span] {
+    let phases: [Milestone] = Milestone.all(in: settings.protocol)
+    func line(margin: String, name: (Milestone) -> String) -> [Span] {
+      let samples: [[Span]] = phases.map { phase in
+        let symbol: Span = symbol(of: .reached(phase))
+        return [Span("\(margin)\(symbol.text) \(name(phase))\(margin)", symbol.style)]
+      }
+      return Array(samples.joined(separator: [" "]))
+    }
+    let padded: [Span] = line(margin: " ", name: \.name)
+    guard padded.columns + Self.roomForOtherSymbols > width else { return padded }
+    let abbreviations: [Milestone: String] = [
+      .prePrepared: "pre-prep.", .prepared: "prep.", .committed: "comm.", .executed: "exec.",
+    ]
+    return firstFitting(
+      width,
+      [line(margin: "", name: \.name), line(margin: "") { abbreviations[$0] ?? $0.name }])
+  }
+
+  /// The columns that the legend keeps for the entries after the phases before it pads them.
+  private static let roomForOtherSymbols: Int = 32
+
   /// The section of the help that explains every symbol of the log grid.
   var legendSection: LegendSection {
     var lines: [(mark: Span, meaning: String)] = Milestone.all(in: settings.protocol).map {
@@ -97,6 +123,7 @@ extension LogColumnDrawing {
         "the phase was reached in an earlier \(formatter.terms.view)"
       ),
       (.symbol(word: "A" + text(glyphs.faulty)), "a forged request, which no client sent"),
+      (.symbol(glyphs.log.nullRequest), "the null request"),
       (symbol(of: .unused), "unused so far"),
       (symbol(of: .gap), "a gap: the replica has missed this proposal"),
       (symbol(of: .withheld), "logged by a faulty \(formatter.terms.primary), but not sent"),
@@ -106,17 +133,25 @@ extension LogColumnDrawing {
         .symbol(glyphs.log.violation, .fault),
         "a fork: correct replicas executed different requests"
       ),
-      (.symbol(word: "1-10"), "ten columns that are alike, folded into one"),
+      (
+        .symbol(word: "1-10"), "ten columns folded into one, with narrow cells that have no letters"
+      ),
+      (
+        .symbol(word: "\(formatter.terms.viewLetter)0\(text(glyphs.arrowRight))1"),
+        "the replica is changing from \(formatter.terms.view) 0 to 1"
+      ),
     ]
     if world.supports(.checkpoints) {
       lines += [
         (.symbol(word: "[ ]"), "the window between the watermarks"),
-        (checkpointSymbol(isStable: true), "the replica's stable checkpoint"),
-        (checkpointSymbol(isStable: false), "a checkpoint that is not stable yet"),
+        (scene.checkpointSymbol(isStable: true), "the replica's stable checkpoint"),
+        (scene.checkpointSymbol(isStable: false), "a checkpoint that is not stable yet"),
         (symbol(of: .checkpointed), "executed, then discarded at a stable checkpoint"),
         (symbol(of: .fetched), "not executed, but part of a fetched state"),
         (symbol(of: .incomplete), "the proposal's request is missing or cannot be verified"),
-        (heldMark, "the messages for this entry are held back from the replica"),
+        (
+          .symbol(glyphs.log.heldBack), "the messages for this entry are held back from the replica"
+        ),
         (
           .symbol(word: text(glyphs.log.reportStart) + " " + text(glyphs.log.reportEnd)),
           "a VIEW-CHANGE reports the entry as prepared"

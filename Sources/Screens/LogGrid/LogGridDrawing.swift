@@ -5,174 +5,168 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Draws the log grid: for each replica, its name, its cells, a status and its watermarks.
+/// Draws the log grid: a heading with the sequence numbers, and each replica's name, view and log.
 struct LogGridDrawing: Drawing {
   let scene: Scene
   let axis: LogAxis
-  private let nameWidth, statusWidth, watermarkWidth: Int
-  private let watermarkTexts: [String]
+  let size: LogRowSize
+  /// The contents of each column of the axis; nil for a fold.
+  let contents: [LogGrid.Column?]
+  let cells: LogCellDrawing
+  private let nameWidth: Int
+  private let viewWidth: Int
+  private let spellsOutView: Bool
   /// The names of the rows that stand for several equal logs.
   private let foldedNames: [ReplicaID: String]
 
-  var symbols: LogColumnDrawing { LogColumnDrawing(scene: scene) }
-
-  init(_ scene: Scene, width: Int, showsNames: Bool = true, foldedNames: [ReplicaID: String] = [:])
-  {
+  init(
+    _ scene: Scene, width: Int, size: LogRowSize = .oneLine, foldedNames: [ReplicaID: String] = [:]
+  ) {
     self.scene = scene
+    self.size = size
     self.foldedNames = foldedNames
-    let isWide: Bool = width >= 68
-    watermarkTexts = scene.logGrid.logs.map { log in
-      guard let watermarks = log.watermarks, width >= 36 else { return "" }
-      let (low, high): (Int, Int) = (watermarks.lowerBound.number, watermarks.upperBound.number)
-      return isWide ? "h=\(low) H=\(high)" : "\(low)-\(high)"
+    spellsOutView = width >= (size.isTall ? 76 : 110)
+    let leastNameWidth: Int = (scene.totalReplicaCount > 10 ? 6 : 5) + (spellsOutView ? 1 : 0)
+    nameWidth = foldedNames.values.reduce(leastNameWidth) { max($0, $1.columns + 1) }
+    viewWidth = Self.viewWidth(scene, isSpelledOut: spellsOutView, isTall: size.isTall)
+    axis = LogAxis(scene, width: width - nameWidth - viewWidth, size: size)
+    contents = axis.columns.map {
+      $0.isFolded ? nil : scene.logGrid.column($0.sequences.upperBound)
     }
-    nameWidth = showsNames ? foldedNames.values.reduce(5) { max($0, $1.columns + 1) } : 0
-    watermarkWidth =
-      watermarkTexts[0].isEmpty
-      ? 0 : watermarkTexts.map { $0.columns + 1 }.reduce(isWide ? 11 : 6, max)
-    let axisWidth: Int = width - nameWidth - 1 - watermarkWidth
-    let preferredStatusWidth: Int = isWide ? (width >= 100 ? 13 : 10) : 0
-    let preferred: LogAxis = LogAxis(
-      scene, width: axisWidth - preferredStatusWidth, isCompact: false)
-    (axis, statusWidth) =
-      preferred.isCut
-      ? (LogAxis(scene, width: axisWidth, isCompact: true), 0) : (preferred, preferredStatusWidth)
+    cells = LogCellDrawing(
+      scene: scene, width: axis.cellWidth, height: size.cellHeight, nameWidth: axis.nameWidth)
   }
 
-  /// Returns the heading and the given rows; a row that is two lines high also shows the votes.
-  func screenPart(_ region: Region, logs: [ReplicaLog], rowHeight: Int = 1) -> ScreenPart {
-    ScreenPart(
-      "logs", region,
-      hitTest: { position in
-        let row: Int = (position.y - region.y - 1) / rowHeight
-        guard row < logs.count else { return nil }
-        let id: ReplicaID = position.y == region.y ? scene.replica : logs[row].id
-        return sequence(at: position.x - region.x).map { .sequence($0, at: id) }
-          ?? (position.y == region.y ? nil : .replica(id))
+  /// Keeps room for a changing view, so that no column moves in a view change.
+  private static func viewWidth(_ scene: Scene, isSpelledOut: Bool, isTall: Bool) -> Int {
+    let hasLongViews: Bool = scene.settings.protocol.hasBallots || scene.settings.spare > 0
+    let usualWidth: Int =
+      if isSpelledOut {
+        hasLongViews || isTall ? "ballot 1.2".utf8.count : "view 0>1".utf8.count
+      } else {
+        hasLongViews ? ">b1.2".utf8.count : "v0>1".utf8.count
       }
-    ) { buffer in
+    let longestName: Int = scene.logGrid.logs.map(\.view.view.name.utf8.count).max() ?? 0
+    return max(usualWidth, longestName + ">v".utf8.count)
+  }
+
+  /// The columns before the axis.
+  var labelWidth: Int { nameWidth + viewWidth }
+
+  func row(of log: ReplicaLog) -> LogRowDrawing {
+    LogRowDrawing(log, on: axis, contents: contents, cells: cells)
+  }
+
+  /// Returns the heading and the given rows.
+  func screenPart(_ region: Region, logs: [ReplicaLog]) -> ScreenPart {
+    ScreenPart("logs", region, hitTest: { target(at: $0, in: region, logs: logs) }) { buffer in
       drawHeading(&buffer, region.row(0))
       for (index, log) in logs.enumerated() {
-        draw(&buffer, log, region.inset(top: 1 + index * rowHeight).split(top: rowHeight).top)
+        draw(
+          &buffer, log, region.inset(top: 1 + index * size.pitch).split(top: size.cellHeight).top)
       }
     }
   }
 
-  /// Returns the sequence number at a distance from the left edge; within a run, in proportion.
-  private func sequence(at distance: Int) -> SequenceNumber? {
-    var offset: Int = distance - nameWidth - 1
-    for drawn in axis.columns where offset >= 0 {
-      let range: ClosedRange<SequenceNumber> = drawn.column.sequences
-      if offset < drawn.width {
-        let stride: Int = (range.upperBound.number - range.lowerBound.number) / drawn.cellWidth + 1
-        return min(range.lowerBound + stride * min(offset, drawn.cellWidth - 1), range.upperBound)
-      }
-      offset -= drawn.width
+  private func target(at position: Position, in region: Region, logs: [ReplicaLog]) -> ClickTarget?
+  {
+    let distance: Int = position.x - region.x - labelWidth
+    guard position.y > region.y else {
+      let selected: ReplicaLog = scene.logGrid.logs[scene.replica.index]
+      return row(of: selected).sequence(at: distance).map { .sequence($0, at: selected.id) }
     }
-    return nil
+    let index: Int = (position.y - region.y - 1) / size.pitch
+    guard index < logs.count else { return nil }
+    let log: ReplicaLog = logs[index]
+    return row(of: log).sequence(at: distance).map { .sequence($0, at: log.id) } ?? .replica(log.id)
   }
 
-  private func put(_ buffer: inout CellBuffer, _ spans: [Span], at offset: Int, in row: Region) {
-    guard !spans.isEmpty else { return }
-    buffer.put(spans, at: row.origin.moved(right: offset), maxWidth: row.columns - offset)
-  }
+  // MARK: The heading
 
   private func drawHeading(_ buffer: inout CellBuffer, _ row: Region) {
-    if nameWidth > 0 { put(&buffer, [Span("seq", Style(.label, .bold))], at: 0, in: row) }
-    put(&buffer, cutMark(if: axis.hasMoreBefore), at: nameWidth, in: row)
-    var x: Int = nameWidth + 1
+    // An abbreviated view needs a heading.
+    let viewTitle: String =
+      spellsOutView ? "" : firstFitting(viewWidth, [formatter.terms.view, ""])
+    let title: Span = Span("logs".leftAligned(nameWidth) + viewTitle, Style(.label, .bold))
+    scene.putLines(&buffer, [[title]], in: row)
+    let area: Region = row.inset(left: labelWidth)
+    var freeX: Int = 0
     for (index, column) in axis.columns.enumerated() {
-      put(&buffer, [column.heading], at: x, in: row)
-      x += column.width
-      put(&buffer, cutMark(if: axis.isCut(after: index)), at: x - 1, in: row)
+      let heading: Span = heading(at: index)
+      let x: Int = column.x + max(column.width - heading.columns, 0) / 2
+      // The word FORK may take the place of the next heading.
+      guard x >= freeX else { continue }
+      buffer.put([heading], at: area.origin.moved(right: x), maxWidth: area.columns - x)
+      freeX = x + heading.columns + 1
     }
-    buffer.put([watermarkHeading], endingAt: row.endX, y: row.y, maxWidth: row.columns)
   }
+
+  func heading(at index: Int) -> Span {
+    let column: LogAxis.Column = axis.columns[index]
+    let first: Int = column.sequences.lowerBound.number
+    let last: Int = column.sequences.upperBound.number
+    guard let content = contents[index] else {
+      let ellipsis: String = text(glyphs.ellipsis)
+      let texts: [String] =
+        first == last ? ["\(last)"] : ["\(first)-\(last)", ellipsis + "\(last)"]
+      return Span(firstFitting(column.width, texts + [ellipsis]), .muted)
+    }
+    guard let disagreement = content.disagreement else {
+      let n: SequenceNumber = column.sequences.upperBound
+      guard n == scene.focusedSequence else { return Span(String(last), .muted) }
+      return Span(firstFitting(column.width, [n.label, String(last)]), Style(.focus, .reverse))
+    }
+    let nextIsMarked: Bool = contents.dropFirst(index + 1).first??.disagreement != nil
+    let sign: String = text(glyphs.notEqualSign)
+    let label: String =
+      switch disagreement {
+      case .conflict: firstFitting(column.width, ["\(last) CONFLICT", "\(last)" + sign])
+      case .fork where nextIsMarked:
+        firstFitting(column.width, ["\(last) FORK", "\(last)" + text(glyphs.log.violation)])
+      case .fork: "\(last) FORK"
+      }
+    return cells.centred(label, Style(.alert))
+  }
+
+  // MARK: The rows
 
   private func draw(_ buffer: inout CellBuffer, _ log: ReplicaLog, _ region: Region) {
-    let row: Region = region.row(0)
-    var name: Span = title(of: log)
-    if scene.isSelected(log.id) { name.style = name.style.reverse }
-    if nameWidth > 0 { put(&buffer, [name], at: 0, in: row) }
-    put(&buffer, leadingMark(in: log), at: nameWidth, in: row)
-    var x: Int = nameWidth + 1
-    var blankStart: Int = x
-    for drawn in axis.columns {
-      put(&buffer, drawn.cells[log.id.index], at: x, in: row)
-      if region.rows > 1, log.status != .crashed, let votes = drawn.column.cells[log.id.index].votes
-      {
-        let count: String = firstFitting(
-          drawn.cellWidth, [scene.voteLabel(votes, width: 0).text, ""])
-        put(&buffer, [Span(count, .muted)], at: x, in: region.row(1))
-      }
-      let n: SequenceNumber = drawn.column.sequences.upperBound
-      put(&buffer, symbols.checkpointMark(at: n, in: log), at: x + drawn.cellWidth, in: row)
-      x += drawn.width
-      if drawn.column.cells[log.id.index].state != .aboveHighWatermark { blankStart = x }
-      put(&buffer, symbols.bracket(at: n, in: log), at: x - 1, in: row)
+    let labels: LogRowLabels = LogRowLabels(scene: scene, log: log)
+    let (labelRegion, axisRegion): (Region, Region) = region.split(left: labelWidth)
+    let row: LogRowDrawing = row(of: log)
+    row.draw(&buffer, axisRegion)
+
+    let notes: [Span] = labels.notes(isTall: size.isTall)
+    let placed: (note: Span, x: Int)? = row.placed(notes, width: axisRegion.columns)
+    if let placed {
+      scene.putLines(
+        &buffer, [[placed.note]], in: axisRegion.row(cells.nameLineIndex).inset(left: placed.x))
     }
-    // Without a column of its own, the status goes into the blank end of a lagging replica's row.
-    let statusEnd: Int = row.columns - watermarkWidth
-    let statusX: Int = (statusWidth > 0 ? statusEnd - statusWidth : blankStart) + 1
-    put(&buffer, [status(of: log, width: statusEnd - statusX)], at: statusX, in: row)
-    buffer.put([watermarks(of: log)], endingAt: row.endX, y: row.y, maxWidth: row.columns)
-  }
 
-  private func cutMark(if isCut: Bool) -> [Span] { isCut ? [.symbol(glyphs.ellipsis)] : [] }
-
-  private func title(of log: ReplicaLog) -> Span {
-    if let name = foldedNames[log.id] {
-      return Span(name, world.isFaulty(log.id) || world.isCrashed(log.id) ? .fault : .plain.bold)
+    let name: [Span] = selectable(name(of: log), of: log.id)
+    var lines: [[Span]] = [name + [Span.blank(nameWidth - name.columns), view(of: log)]]
+    if size.isTall {
+      let note: Span? = placed == nil ? notes.first { $0.columns <= labelWidth } : nil
+      lines += labels.details(note: note, size: Size(columns: labelWidth, rows: region.rows - 1))
     }
-    return scene.title(log.id, width: min(nameWidth, 5)).highlighted(
-      if: scene.highlights.includes(.log, of: log.id))
+    scene.putLines(&buffer, lines, in: labelRegion)
   }
 
-  /// Returns the bracket of a window that starts at the first column.
-  private func leadingMark(in log: ReplicaLog) -> [Span] {
-    symbols.bracket(at: axis.columns[0].column.sequences.lowerBound + -1, in: log)
+  /// Marks the selected replica's name in a neutral colour, because the primary's resembles a phase's.
+  private func selectable(_ name: Span, of id: ReplicaID) -> [Span] {
+    guard scene.isSelected(id), !name.style.isHighlighted else { return [name] }
+    let letters: Substring = name.text.prefix { $0 != " " }
+    return [
+      Span(String(letters), Style(.focus, .reverse)),
+      Span(String(name.text.dropFirst(letters.count)), name.style),
+    ]
   }
 
-  private func status(of log: ReplicaLog, width: Int) -> Span {
-    guard let status = log.status, width >= 8 else { return "" }
-    let shortText: String = if case .gap = status { "gap" } else { "behind" }
-    return Span(
-      firstFitting(width, [formatter.name(of: status), shortText]),
-      status == .crashed ? .fault : Style(.notice, .bold)
-    ).highlighted(
-      if: log.stableCheckpoint == nil && scene.highlights.includes(.checkpoint, of: log.id))
+  func name(of log: ReplicaLog) -> Span {
+    LogRowLabels(scene: scene, log: log).name(foldedName: foldedNames[log.id], width: nameWidth)
   }
 
-  private var watermarkHeading: Span {
-    Span(firstFitting(watermarkWidth, ["watermarks", "h-H", ""]), Style(.label, .bold))
-  }
-
-  private func watermarks(of log: ReplicaLog) -> Span {
-    Span(watermarkTexts[log.id.index]).highlighted(
-      if: scene.highlights.includes(.watermarks, of: log.id))
-  }
-
-  /// The heading and the rows as the cells of a table, for a web page.
-  var tableRows: [[[Span]]] {
-    let logs: [ReplicaLog] = scene.logGrid.logs
-    var rows: [[[Span]]] = Array(repeating: [], count: logs.count + 1)
-    func addColumn(_ heading: [Span], _ cells: [[Span]]) {
-      for (index, cell) in ([heading] + cells).enumerated() { rows[index].append(cell) }
-    }
-    addColumn([Span("seq", .label)], logs.map { [title(of: $0)] })
-    addColumn(cutMark(if: axis.hasMoreBefore), logs.map(leadingMark))
-    for (index, drawn) in axis.columns.enumerated() {
-      let n: SequenceNumber = drawn.column.sequences.upperBound
-      let marks: [[Span]] = logs.map {
-        symbols.checkpointMark(at: n, in: $0) + symbols.bracket(at: n, in: $0)
-      }
-      addColumn([drawn.heading], drawn.cells)
-      if drawn.width > drawn.cellWidth + 1 || axis.isCut(after: index) || !marks.joined().isEmpty {
-        addColumn(cutMark(if: axis.isCut(after: index)), marks)
-      }
-    }
-    addColumn([], logs.map { [status(of: $0, width: .max)] })
-    addColumn([watermarkHeading], logs.map { [watermarks(of: $0)] })
-    return rows
+  func view(of log: ReplicaLog) -> Span {
+    LogRowLabels(scene: scene, log: log).view(width: viewWidth)
   }
 }

@@ -19,10 +19,11 @@ struct LogRows {
     let stableCheckpoint: SequenceNumber?
     let unstableCheckpoints: [SequenceNumber]
     let status: ReplicaLog.Status?
+    let view: ReplicaView
     let isFaulty: Bool
   }
 
-  init(unfolded scene: Scene) { logs = scene.logGrid.logs }
+  init(unfolded logs: [ReplicaLog]) { self.logs = logs }
 
   /// Folds equal logs, the largest groups first, until at most `count` rows are left.
   ///
@@ -43,7 +44,7 @@ struct LogRows {
       Appearance(
         cells: columns.map { $0.cells[log.id.index] }, watermarks: log.watermarks,
         stableCheckpoint: log.stableCheckpoint, unstableCheckpoints: log.unstableCheckpoints,
-        status: log.status, isFaulty: scene.world.isFaulty(log.id))
+        status: log.status, view: log.view, isFaulty: scene.world.isFaulty(log.id))
     }
     return groups.values.map { $0.map(\.id) }.sorted {
       $0.count == $1.count ? $0[0] < $1[0] : $0.count > $1.count

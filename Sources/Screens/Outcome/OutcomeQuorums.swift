@@ -10,7 +10,7 @@ struct OutcomeQuorums: Drawing {
   private let pictureRegion: Region
   /// The logs, unless the tab keeps its own because only its diagram is replaced.
   private var logs: (rows: LogRows, region: Region)?
-  private var keepsCards: Bool = false
+  private var keepsLayout: Bool = false
   /// Whether there is room for the sentence below the picture.
   let hasConclusion: Bool
 
@@ -19,12 +19,12 @@ struct OutcomeQuorums: Drawing {
     guard let overlap = scene.openOutcome?.shown.overlap else { return nil }
     self.scene = scene
     var area: Region = region
-    if scene.tab == .cluster, scene.display.fitsNetworkOrDiagram {
-      let diagram: Region = ClusterDrawing(scene: scene).clusterLayout(region).diagramsRegion
-      keepsCards = !diagram.isEmpty
-      if keepsCards { area = diagram }
+    if scene.tab == .cluster, scene.display.isLarge {
+      let diagram: Region = ClusterDrawing(scene: scene).clusterLayout(region).diagramRegion
+      keepsLayout = !diagram.isEmpty
+      if keepsLayout { area = diagram }
     }
-    let needsLogs: Bool = scene.tab == .cluster && !keepsCards
+    let needsLogs: Bool = scene.tab == .cluster && !keepsLayout
     let drawing: OverlapDrawing = OverlapDrawing(scene: scene, overlap: overlap)
     for hasConclusion in [true, false] {
       let lines: [[Span]] = drawing.lines(width: area.columns - 2, hasConclusion: hasConclusion)
@@ -56,7 +56,7 @@ struct OutcomeQuorums: Drawing {
     let cluster: ClusterDrawing = ClusterDrawing(scene: scene)
     var parts: [ScreenPart] = InFlightListDrawing(scene: scene).parts(body)
     var region: Region = pictureRegion
-    if keepsCards { parts += cluster.partsAboveDiagram(cluster.clusterLayout(body.tabContent)) }
+    if keepsLayout { parts += cluster.partsAbovePicture(cluster.clusterLayout(body.tabContent)) }
     if let logs {
       let (legend, rest): (Region, Region) = region.split(
         top: region.rows > lines.count + 1 ? 1 : 0)

@@ -61,7 +61,7 @@ import Testing
     let check = try Program.shell("'\(Program.path)' check '\(path)'")
     #expect(check.status == 0, "\(check.output)")
     let list = try Program.shell("echo parts | '\(Program.path)' '\(path)' --plain --no-journal")
-    #expect(list.output.contains("\(partCount). "), "\(list.output)")
+    #expect(list.output.contains("parts play \(partCount) "), "\(list.output)")
   }
 
   @Test

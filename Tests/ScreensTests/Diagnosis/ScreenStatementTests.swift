@@ -96,7 +96,7 @@ private let request = "request alice append x a"
     (
       "crash R3; " + (1...7).map { "request alice append x \($0); run 450ms; " }.joined()
         + "restart R3; request bob put y 1; request alice put y 2; run 170ms", "",
-      ["F✓ G✓ H▂ I▂", "for seq 8"], "for seq 1"
+      ["F ✓ G ✓ H − I −", "for seq 8"], "for seq 1"
     ),
     (request, "e 1 e } } }", ["A votes to R2", "B votes to R3"], "prepares ●○"),
     (request, "e 1 e } } } z", ["sent PREPARE B", "sent COMMIT A"], "no events"),
@@ -104,7 +104,10 @@ private let request = "request alice append x a"
     (request, "c V ) down ^x )", ["v1 NEW-VIEWs cut"], "paused NEW-VIEWs"),
     (request, "c ) ] ] ] Q", ["now R0 has crashed"], "needs"),
     (request, "right down down down x ] ] ] ]", ["R1 has yet to execute seq 1"], "send a request"),
-    (request, "3 c b b u enter } c } } }", ["R3 ↓↓ ↓↓ ↓↓ ↓↓ ↓↓", "state fetched"], "discarded"),
+    (
+      request, "3 c b b u enter } c } } }", ["R3 v0 ──↓───↓───↓───↓──↓▼[", "state fetched"],
+      "discarded"
+    ),
     (request, "R down down down", ["Quorum section 4", "2 needed instead of 3"], "Quorum 4"),
     (
       "\(request); rule committed off", "F",

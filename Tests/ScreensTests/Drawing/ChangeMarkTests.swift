@@ -82,9 +82,9 @@ import Testing
     driver.press(.character("L"))
     let screen = driver.render(100, 28)
     let highlightedTexts = screen.changeMarks.map(\.text)
-    // R0 has just received a redundant vote and sent nothing, so only that vote's arrowhead (≡) is
+    // R0 has just received a redundant vote and sent nothing, so only that vote's arrowhead (+) is
     // highlighted.
-    #expect(highlightedTexts == ["≡"])
+    #expect(highlightedTexts == ["+"])
     // Go back to the step in which R1 receives a PREPARE and sends a COMMIT. The rows of both
     // messages are highlighted.
     while !driver.shows("R1 receives PREPARE for A from R2") { driver.press(.stepBack) }

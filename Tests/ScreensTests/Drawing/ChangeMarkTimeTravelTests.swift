@@ -113,7 +113,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   func `a replica's log highlights nothing if the last step did not involve that replica`(
     _ demo: Demo
   ) throws {
-    var driver = try demo.driverAfterPlaying()
+    var driver = try demo.driverAfterPlaying().withCards
     driver.press(.home)
     var (uninvolvedCount, highlightedCount) = (0, 0)
     while driver.model.history.step < driver.model.history.end {

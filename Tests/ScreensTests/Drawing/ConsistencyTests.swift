@@ -48,7 +48,9 @@ import Testing
       for (columns, rows) in [(80, 24), (120, 36)] {
         let screen = driver.render(columns, rows)
         var reverseVideoRowCount = 0
-        for y in 2..<rows - 2 {
+        // The heading of the logs names the followed sequence number in reverse video.
+        let firstRow = screen.lines(of: screen.region)[2].hasPrefix(" logs") ? 3 : 2
+        for y in firstRow..<rows - 2 {
           let reverseVideoColumns = (0..<columns).filter {
             screen[$0, y].style.emphasis.contains(.reverse)
           }

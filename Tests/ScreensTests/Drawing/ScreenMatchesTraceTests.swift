@@ -57,14 +57,17 @@ import Testing
   @Test(arguments: clusterSettings)
   func `the phase shown for each replica matches its state`(_ cluster: String) throws {
     var phasesSeen: Set<String> = []
-    try checkRandomRun(cluster, on: "") { driver, context in
+    try checkRandomRun(cluster, on: "") { shown, context in
+      // Where the diagram does not fit, only the cards name a phase outside the logs.
+      let driver = shown.lines(of: "diagram").isEmpty ? shown.withCards : shown
       let (world, n) = (driver.model.world, driver.scene.focusedSequence)
       let (screen, panes) = (draw(driver.model, driver.size), parts(of: driver.model, driver.size))
       let phases = Milestone.all(in: world.settings.protocol)
       for id in world.machines where !world.isFaulty(id) && world.lastSequence > .zero {
         var rows = screen.lines(of: try #require(panes.first { $0.name == "\(id)" }).region)
+        rows = rows.map { $0.replacing("*", with: "") }
         if !ClusterDrawing(scene: driver.scene).clusterLayout(BodyLayout(driver.scene).tabContent)
-          .lanesRegion.isEmpty
+          .diagramRegion.isEmpty
         {
           // Beside the diagram, the label may name a more pressing state than the phase.
           let isAbsent = world.isCrashed(id) || !world.members.contains(id)

@@ -39,7 +39,7 @@ import Testing
   @Test func `a large screen keeps the network behind the slash`() throws {
     var driver = try driver("ZZZ", 200, 55)
     #expect(driver.lines(of: "network").isEmpty && !driver.lines(of: "diagram").isEmpty)
-    driver.type("/")
+    driver.type("//")
     #expect(!driver.lines(of: "network").isEmpty && driver.lines(of: "diagram").isEmpty)
   }
 
@@ -64,9 +64,9 @@ import Testing
     var driver = try driver(#"O␛\\G\2gg%gg"#)
     driver.expect(
       "R2 timed out ‹A executed› B pre-prepared ‹C prepared› arrived",
-      "R3 not in V ‹A executed› B pre-prepared · in flight",
+      "R3 not used ‹A executed› B pre-prepared · in flight",
       "R2: in flight R3: in flight")
-    #expect(!driver.words(of: "page").contains(#/[✓►▂◢]|min-s/#))
+    #expect(!driver.words(of: "page").contains(#/[✓►−≡]|min-s/#))
     let sentences = (driver.lines(of: "page") + driver.lines(of: "commentary")).filter {
       $0.contains(#/\. *$/#)
     }
@@ -118,8 +118,8 @@ import Testing
 
   @Test func `a fault has the same word on the card and on the lane`() throws {
     let driver = try driver("eO␛", 120, 36)
-    #expect(driver.words(of: "R0").contains("R0 ◆ EQUIVOCATES"))
-    #expect(driver.words(of: "lane of R0") == "R0 ◆ EQUIVOCATES")
+    #expect(driver.withCards.words(of: "R0").contains("R0 ◆ EQUIVOCATES"))
+    #expect(driver.words(of: "R0") == "R0 ◆ EQUIVOCATES")
   }
 
   @Test func `the Quorums tab leaves no row blank while it hides votes`() throws {

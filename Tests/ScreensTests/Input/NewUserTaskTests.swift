@@ -131,7 +131,7 @@ import Testing
     )
     let senderNames = newView.viewChanges.map { "\($0.replica)" }.sorted().joinedAsList()
     driver.expect(
-      "NEW-VIEW (O) A",
+      "NEW-VIEW A",
       "A keeps seq 1: \(senderNames) report it as prepared")
     #expect(driver.shows("view 1  primary R1"))
   }

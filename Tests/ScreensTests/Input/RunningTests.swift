@@ -141,7 +141,7 @@ import Testing
     let lanes = ClusterDrawing(scene: driver.scene).clusterLayout(
       BodyLayout(driver.scene).tabContent
     )
-    .lanesRegion
+    .diagramRegion
     for (button, step) in [(MouseEvent.Button.wheelDown, 2), (.wheelUp, 1)] {
       _ = driver.model.update(.mouse(MouseEvent(button, at: lanes.origin.moved(down: 2))))
       #expect(driver.model.history.step == step && driver.model.notice == nil)

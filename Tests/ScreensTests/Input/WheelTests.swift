@@ -119,7 +119,7 @@ import Testing
       driver.model.cursor.focus == .messages
         && driver.model.cursor.selectedMessageID != firstMessageID)
     let diagramRegion = ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent)
-      .diagramsRegion
+      .diagramRegion
     #expect(diagramRegion.rows > 3)
     let selectedMessageID = driver.model.cursor.selectedMessageID
     let firstStep = driver.model.history.step

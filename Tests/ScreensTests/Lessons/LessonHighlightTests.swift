@@ -29,20 +29,20 @@ import Testing
 
   @Test(arguments: [
     ("point R1 R2", "R1 R2 R1 R2"), ("point R1 log", "R1 A B"),
-    ("point R1 seq 11", ">H 11 no proposal"), ("point R1 values", "x = a"),
+    ("point R1 seq 11", ">H no proposal"), ("point R1 values", "x = a"),
     ("point R1 timeout", "timeout 2s"), ("point R0 timers", "timer off"),
-    ("point R2 watermarks", "[ ] h=0 H=10"), ("point R2 seq 1", "A 1 A executed ✓"),
-    ("point alice", "alice got the result \"a\" ✓"), ("point carol", "carol has sent nothing"),
+    ("point R2 watermarks", "[ ] h=0 H=10"), ("point R2 seq 1", "A A executed ✓"),
+    ("point alice", "alice got \"a\""), ("point carol", "carol"),
     ("point safety", "safe ✓"),
-    ("point sent PREPARE", "prepare • • •• • •"), ("crash R3\npoint R3 view", "view 0"),
+    ("point sent PREPARE", "prepare • • •• • •"), ("crash R3\npoint R3 view", "v0 view 0"),
     ("big on\npoint R0 values", "x = a"), ("show network\npoint R1 values", "x = a"),
     ("show diagram\npoint sent REQUEST alice>*", "request ►"),
     ("show quorums 2\npoint R1 prepared 2", "1 of 2"),
     (
       "fire R2 view-change\nshow view-change\npoint sent VIEW-CHANGE R2>*",
-      "R2 timed out ‹A executed› B pre-prepared"
+      "R2 timed out A B"
     ),
-    ("fire R2 view-change\nbig on\nshow view-change\npoint R2 seq 1", "‹A executed›"),
+    ("fire R2 view-change\nbig on\nshow view-change\npoint R2 seq 1", "A"),
   ])
   func `exactly the target is highlighted, until the user steps away`(lines: String, text: String)
     throws
@@ -91,7 +91,8 @@ import Testing
   @Test func `a question can hide the quorum size, and its answer precedes the next text`() throws {
     var driver = try driver(
       Self.setup
-        + "omit needed-votes\nask \"How many?\"\nanswer 2\nomit nothing\nreveal \"Therefore.\"")
+        + "omit needed-votes\nask \"How many?\"\nanswer 2\nomit nothing\nreveal \"Therefore.\""
+    ).withCards
     #expect(driver.shows("prepares 1/?") && !driver.shows("○"))
     var (model, output) = (driver.model, "")
     _ = model.handleLine("answer 2") { output += $0 }
@@ -104,11 +105,12 @@ import Testing
   func `omitted parts stay hidden on the Network tab only`(columns: Int, rows: Int) throws {
     var driver = try driver(
       Self.setup + "show network\nomit R3 bob roles replica-links details\nstop \"Look.\"")
-    let words = ["R3", "view", "seq"]
+    let words = ["R3", "view"]
     let text = driver.render(columns, rows).text
     #expect(
       text.contains("R1")
-        && (words + ["bob", "primary", "PREPARE"]).allSatisfy { !text.contains($0) }, "\(text)")
+        && (words + ["seq", "bob", "primary", "PREPARE"]).allSatisfy { !text.contains($0) },
+      "\(text)")
     driver.type("C")
     #expect(words.allSatisfy { driver.shows($0) })
   }

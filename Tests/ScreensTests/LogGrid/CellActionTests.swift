@@ -32,10 +32,10 @@ import Testing
   @Test func `executing advances the earlier numbers`() throws {
     var driver = try ScreenDriver("")
     driver.pressKeys(#"\ \ 3 g g g"#)
-    driver.expect("R3 [□ B▇")
+    driver.expect("R3 v0 [ □ B ≡")
     driver.type("g")
     driver.expect(
-      "R3 [A✓ B✓", "Requests are executed in order, so seq 1 had to advance at R0, R1 and R3.")
+      "R3 v0 [A ✓ B ✓", "Requests are executed in order, so seq 1 had to advance at R0, R1 and R3.")
   }
 
   @Test(arguments: [
@@ -61,9 +61,9 @@ import Testing
     var driver = try ScreenDriver("")
     driver.pressKeys(#"\ g 3 x"#)
     driver.command("run 1500ms")
-    driver.expect("R2 [A✓", "R3 [□■", "■ held back")
+    driver.expect("R2 v0 [A ✓", "R3 v0 [□■", "■ held back")
     driver.pressKeys("x g g g")
-    driver.expect("R3 [A✓")
+    driver.expect("R3 v0 [A ✓")
     #expect(driver.model.world.networkFaults.isEmpty)
     #expect(!driver.model.world.inFlight.contains { $0.isHeld })
   }
@@ -102,9 +102,9 @@ import Testing
 
   @Test func `the mouse and the What if menu offer the same`() throws {
     var driver = try ScreenDriver("")
-    driver.sendMouseEvent(.press, 7, 5)
+    driver.sendMouseEvent(.press, 12, 5)
     for phase in ["pre-prepared", "prepared"] {
-      driver.sendMouseEvent(.press, 7, 5)
+      driver.sendMouseEvent(.press, 12, 5)
       #expect(driver.model.offeredActions.prefix(2).map(\.action) == [.explainProgress, .deliver])
       try driver.click(on: "Advance seq 1 to \(phase)")
     }
@@ -161,7 +161,7 @@ import Testing
     var driver = try ScreenDriver(lesson: Lesson(try Scenario(parsing: text)))
     driver.resize(80, 24)
     driver.pressKeys("space")
-    driver.expect("R2 [A◢")
+    driver.expect("R2 v0 [A =")
     let step = driver.model.history.step
     for key in [#"\ g"#, "G", "x"] {
       driver.pressKeys(key)

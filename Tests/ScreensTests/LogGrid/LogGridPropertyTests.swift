@@ -39,7 +39,8 @@ struct LogGridPropertyTests {
         for slot in replica.log.slots
         where slot.sequence > replica.lastExecuted && slot.prePrepare != nil {
           try #require(
-            grid.rows[replica.id.index][slot.sequence.number] != nil,
+            grid.rows[replica.id.index][slot.sequence.number]?.text
+              .contains(#/[−=≡◇?]/#) == true,
             "\(slot.sequence)\n\(run.driver.text)")
           checkedCount += 1
         }
@@ -52,26 +53,43 @@ struct LogGridPropertyTests {
     let (grid, world) = (driver.logGrid, driver.model.world)
     let screen = draw(driver.model, driver.size).text
     try #require(grid.rows.count == world.machines.count, "\(screen)")
+    let headings = grid.heading.matches(of: #/\d+/#).map { Int($0.output) }
     for (id, row) in zip(world.machines, grid.rows) {
-      for (left, right) in zip(row.entries, row.entries.dropFirst()) {
-        try #require(
-          left.sequences.upperBound + 1 == right.sequences.lowerBound
-            || grid.heading.contains("…\(right.sequences.lowerBound)"), "\(screen)")
+      try #require(row.label.hasPrefix("\(id)"), "\(screen)")
+      try #require(row.label.hasSuffix(world.summary(of: id).view.name), "\(id)\n\(screen)")
+      for entry in row.entries where !entry.isFolded {
+        let n = SequenceNumber(entry.sequences.lowerBound)
+        try #require(headings.contains(n.number) || grid.heading.contains("FORK"), "\(screen)")
+        // The watermarks and a note are written where the replica has no cells.
+        let replica = world.pbftReplica(id)
+        if let replica, n > replica.highWatermark, replica.log[n]?.prePrepare == nil { continue }
+        if let replica, n < replica.lowWatermark, entry.text.contains(#/[a-z\d]|^$/#) { continue }
+        let text = entry.text.replacing(#/≠(null|[A-Z]+)/#, with: "")
+        try #require(allowedTexts(n, id, driver.scene).contains(text), "\(id) \(n)\n\(screen)")
+        try #require(entry.marks == marks(n, replica), "\(id) \(n)\n\(screen)")
       }
-      for entry in row.entries {
-        let text = String(entry.text.prefix { $0 != "≠" }).replacing("-", with: "null")
-        for n in entry.sequences.map(SequenceNumber.init) {
-          let allowed = allowedTexts(n, id, driver.scene, isFolded: entry.sequences.count > 1)
-          try #require(allowed.contains(text), "\(id) \(n)\n\(screen)")
-          let shownMarks = n.number == entry.sequences.upperBound ? entry.marks : ""
-          try #require(shownMarks == marks(n, world.pbftReplica(id)), "\(id) \(n)\n\(screen)")
-        }
+      for entry in row.entries where entry.isFolded {
+        try expectNoInventedMarks(in: entry, of: id, driver.scene, screen)
       }
-      guard let replica = world.pbftReplica(id) else { continue }
+      guard let replica = world.pbftReplica(id), driver.size.columns >= 60 else { continue }
       let (low, high) = (replica.lowWatermark.number, replica.highWatermark.number)
-      #expect(row.opensAtStart == (low == row.entries[0].sequences.lowerBound - 1), "\(screen)")
-      if grid.heading.hasSuffix("watermarks") { #expect(row.line.hasSuffix(" h=\(low) H=\(high)")) }
-      if grid.heading.hasSuffix("h-H") { #expect(row.line.hasSuffix(" \(low)-\(high)")) }
+      let hasBoth = row.words.contains("h=\(low)") && row.words.contains("H=\(high)")
+      #expect(hasBoth || row.words.contains(" \(low)-\(high)"), "\(id)\n\(screen)")
+    }
+  }
+
+  /// A fold may leave entries out, but has no more marks of a phase than the log has such entries.
+  private func expectNoInventedMarks(
+    in fold: ParsedLogGrid.Entry, of id: ReplicaID, _ scene: Scene, _ screen: String
+  ) throws {
+    let low = scene.world.pbftReplica(id)?.lowWatermark.number ?? 0
+    let texts = fold.sequences.filter { $0 > low }.map {
+      allowedTexts(SequenceNumber($0), id, scene).joined()
+    }
+    let strip = fold.text.replacing(#/[hH]=/#, with: "")
+    for mark in "−=≡✓" {
+      let possibleCount = texts.count { $0.contains(mark) }
+      try #require(strip.count { $0 == mark } <= possibleCount, "\(id) \(mark)\n\(screen)")
     }
   }
 
@@ -83,30 +101,29 @@ struct LogGridPropertyTests {
     return (isUnstable ? "▽" : "") + (n == replica.highWatermark ? "]" : "")
   }
 
-  private func allowedTexts(_ n: SequenceNumber, _ id: ReplicaID, _ scene: Scene, isFolded: Bool)
-    -> [String]
-  {
+  private func allowedTexts(_ n: SequenceNumber, _ id: ReplicaID, _ scene: Scene) -> [String] {
     let world = scene.world
     let replica = world.pbftReplica(id)
     let slot = replica?.log[n]
     func cell(_ digest: Digest?, _ symbols: String...) -> [String] {
       let size = slot?.batches.first { $0.digest == digest }?.requests.count ?? 1
       let name = (digest.map(scene.requestLabel) ?? "") + (size > 1 ? "×\(size)" : "")
-      return symbols.map { (isFolded ? "" : name) + $0 }
+      return symbols.map { name + $0 }
     }
     if n <= world.lastExecuted(of: id) {
       let executed = world.executedDigest(at: n, by: id)
-      if replica != nil, executed == nil, !isFolded { return ["↓"] }
+      if replica != nil, executed == nil { return ["↓"] }
       let isFork = world.violations.contains { $0.invariant == .agreement && $0.sequence == n }
-      guard n <= replica?.lowWatermark ?? .zero else { return cell(executed, isFork ? "!" : "✓") }
-      return isFolded
-        ? ["░", "↓"] : ["░"] + (isFork ? cell(executed, "!") : [])
+      guard n <= replica?.lowWatermark ?? .zero else {
+        return cell(executed, "✓") + (isFork ? cell(executed, "!✓") : [])
+      }
+      return ["─"] + (isFork ? cell(executed, "!✓") : [])
     }
     let unsent = world.isFaulty(id) ? ["◇"] : []
     guard let replica else {
       guard let row = world.logRow(at: n, of: id) else { return ["·", "□"] }
       return unsent
-        + (row.cells[1] == .reached ? cell(row.digest, "▇") : cell(row.digest, "▂", "▂*"))
+        + (row.cells[1] == .reached ? cell(row.digest, "≡") : cell(row.digest, "−", "−*"))
     }
     if let tentative = replica.tentativeExecution, tentative.sequence == n {
       return cell(tentative.batch.digest, "≈")
@@ -115,11 +132,11 @@ struct LogGridPropertyTests {
     if let proposal = slot?.prePrepare {
       let old = proposal.view < replica.view ? "*" : ""
       let symbols: [Phase: String] = [
-        .prePrepared: "▂" + old, .prepared: "◢" + old, .committed: "▇",
+        .prePrepared: "−" + old, .prepared: "=" + old, .committed: "≡",
       ]
       return unsent + cell(proposal.digest, symbols[replica.phase(of: n)] ?? "?")
     }
-    if let certificate = slot?.certificate { return cell(certificate.digest, "◢*") }
+    if let certificate = slot?.certificate { return cell(certificate.digest, "=*") }
     if n > replica.highWatermark { return [""] }
     if replica.log.slots.contains(where: { $0.sequence > n && $0.prePrepare != nil }) {
       return ["□"]

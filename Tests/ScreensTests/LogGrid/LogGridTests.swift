@@ -25,18 +25,18 @@ struct LogGridTests {
 
   @Test func theFirstFrameShowsEveryWindow() throws {
     for row in try ScreenDriver("").logGrid.rows {
-      #expect(row.opensAtStart && row[10]?.marks == "]" && row.line.hasSuffix("h=0 H=10"))
+      #expect(row.opensAtStart && row[10]?.marks == "]" && row.words.hasSuffix("] h=0 H=10"))
       #expect(row.entries.map(\.sequences) == (1...15).map { $0...$0 })
     }
   }
 
   @Test func aLaggingReplicaHasItsOwnWindowAndThenAFetchedState() throws {
     var driver = try lagging().withCards
-    #expect(driver.logGrid[5] == ["░", "░", "░", "□"])
-    #expect(driver.logGrid[9] == ["I▂", "I▂", "I▂", "I▂"])
-    driver.expect("7 behind h=0 H=10", "h=5 H=15", "8 H pre-prepared")
+    #expect(driver.logGrid[5] == ["─", "─", "─", "□"])
+    #expect(driver.logGrid[9] == ["I−", "I−", "I−", "I−"])
+    driver.expect("h=0 H=10 7 behind", "h=5 H=15", "8 H pre-prepared")
     driver.command("run until R3 executed 9")
-    #expect(driver.logGrid[5] == ["░", "░", "░", "↓"])
+    #expect(driver.logGrid[5] == ["─", "─", "─", "↓"])
     try driver.click(on: "↓")
     driver.type("y")
     driver.expect("R3 did not execute seq 1, but fetched a state")
@@ -53,12 +53,12 @@ struct LogGridTests {
   @Test func aGapBecomesANullRequest() throws {
     var driver = try ScreenDriver(
       "latency=60ms", "lose PRE-PREPARE R0>* n1", "request bob put y 1", "run 400ms")
-    #expect(driver.logGrid[1] == ["A▂", "□", "□", "□"])
-    #expect(driver.logGrid[2] == ["B▇", "B▇", "B▇", "B▇"])
+    #expect(driver.logGrid[1] == ["A−", "□", "□", "□"])
+    #expect(driver.logGrid[2] == ["B≡", "B≡", "B≡", "B≡"])
     driver.expect("gap at 1")
     driver.command("crash R0")
     driver.command("run until executed 2 at all correct")
-    #expect(driver.logGrid[1] == ["A▂", "null✓", "null✓", "null✓"])
+    #expect(driver.logGrid[1] == ["A−", "null✓", "null✓", "null✓"])
     #expect(!driver.logGrid.heading.contains("≠"))
   }
 
@@ -67,11 +67,11 @@ struct LogGridTests {
       "latency=60ms", "rule quorum off", "equivocate R0 alice/1>R1 bob/1>R2,R3 votes",
       "request bob put y 1", "run until R1 pre-prepared 1")
     #expect(driver.logGrid.heading.contains("1≠"))
-    #expect(driver.logGrid[1][0].hasSuffix("≠B"))
+    #expect(driver.logGrid[1][0] == "A≠B−")
     for line in ["run 400ms", "honest R0", "load 100ms", "run 20s"] {
       driver.command(line)
       driver.finishPendingWork()
-      #expect(driver.logGrid[1].dropFirst() == ["A!", "B!", "B!"], "\(driver.text)")
+      #expect(driver.logGrid[1].dropFirst() == ["A!✓", "B!✓", "B!✓"], "\(driver.text)")
       #expect(driver.shows("1 FORK") && !driver.shows("executed ✓"))
     }
     #expect(driver.model.world.latestStableCheckpoint.number > 1)
@@ -81,26 +81,28 @@ struct LogGridTests {
     let driver = try ScreenDriver(
       "K=100 L=200", "crash R3", "load 100ms", "run until R1 prepared 150")
     let row = driver.logGrid.rows[1]
-    #expect(
-      row[1]?.sequences == 1...100 && row[150]?.sequences == 150...150 && row[300]?.marks == "]")
+    #expect(row[1]?.isFolded == true && row[1]?.text.contains("▼[✓") == true)
+    #expect(row[150]?.isFolded == false && row[300]?.marks == "]")
   }
 
-  @Test func aSingleOmittedSequenceNumberCountsAsACut() throws {
-    var driver = try ScreenDriver("", "run until R1 prepared 1")
+  @Test func theAxisLeavesOutNoSequenceNumberAtAnyWidth() throws {
+    var driver = try lagging()
     driver.model.cursor.sequence = SequenceNumber(3)
-    let axes = (1...20).map { LogAxis(driver.scene, width: $0, isCompact: true) }
-    let axisWithoutSeq2 = try #require(
-      axes.first { $0.columns.map(\.column.sequences.upperBound.number) == [1, 3] })
-    #expect(axisWithoutSeq2.isCut(after: 0))
+    for width in 1...120 {
+      let ranges = LogAxis(driver.scene, width: width, size: .oneLine).columns.map(\.sequences)
+      #expect(ranges[0].lowerBound.number == 1 && ranges[ranges.count - 1].upperBound.number >= 15)
+      #expect(zip(ranges, ranges.dropFirst()).allSatisfy { $0.upperBound.next == $1.lowerBound })
+      #expect(ranges.contains(SequenceNumber(3)...SequenceNumber(3)))
+    }
   }
 
   @Test func aLaggingReplicaKeepsItsStatusOnANarrowScreen() throws {
     var driver = try lagging()
     driver.resize(64, 24)
-    #expect(driver.logGrid.rows[3].line.contains("] 7 behind"))
+    #expect(driver.logGrid.rows[3].line.contains("7 behind"))
   }
 
-  @Test(arguments: [("19-lost-disk", 10, "!≠B"), ("rules/checkpoint-vouched", 4, "↓")])
+  @Test(arguments: [("19-lost-disk", 10, "A≠B✓"), ("rules/checkpoint-vouched", 4, "↓")])
   func aBrokenRunShowsWhatWasReallyExecuted(demo: String, stop: Int, text: String) throws {
     var driver = try ScreenDriver(
       lesson: Lesson(Scenario(parsing: Checkout.text(of: "demos/\(demo).pbft"))))
@@ -113,7 +115,7 @@ struct LogGridTests {
     var driver = try ScreenDriver(
       "", "rule within-watermarks off", "misbehave R0 by-hand",
       "forge R0>R1 PRE-PREPARE v0 n1000000000 alice/1", "run 500ms")
-    #expect(driver.logGrid[1_000_000_000][1] == "A▂", "\(driver.text)")
+    #expect(driver.logGrid[1_000_000_000][1] == "A−", "\(driver.text)")
     driver.press(.character("\\"), times: 20)
     #expect(driver.model.cursor.sequence?.number == 1_000_000_000)
   }
@@ -124,12 +126,15 @@ struct LogGridTests {
     driver.pressKeys("1 " + keys)
     #expect(driver.words(of: "R1").contains("┃\(n) "))
     for (key, text) in [
-      ("Q", "seq \(n) view 0"), ("D", "Seq \(n) in view 0"), ("+", "seq \(n) "), ("N", "seq \(n) "),
+      ("Q", "seq \(n) view 0"), ("D", "Seq \(n) in view 0"), ("N", "seq \(n) "),
     ] {
       var other = driver
       other.type(key)
       other.expect(text)
     }
+    var big = driver
+    big.type("+")
+    #expect(big.logGrid.rows[1][n]?.isFolded == false, "\(big.text)")
     driver.type("y")
     #expect(driver.model.shownWindow(WhyWindow.self)?.cell.sequence.number == n)
   }
@@ -165,7 +170,7 @@ struct LogGridTests {
   @Test func theSymbolsDifferWithoutColourAndInASCII() throws {
     let driver = try ScreenDriver("")
     for scene in [driver.scene, driver.withASCIIGlyphs.scene] {
-      let symbols = LogColumnDrawing(scene: scene).legendSection.lines.map(\.mark.text)
+      let symbols = LogCellDrawing(scene: scene, width: 1).legendSection.lines.map(\.mark.text)
       #expect(symbols.uniqued() == symbols)
     }
   }

@@ -109,7 +109,7 @@ import Testing
         #expect(
           text.contains("a word") && text.contains("…")
             && text.contains(#/receives|sends|requests/#))
-        #expect(text.contains("R0 ") && text.contains("seq"), "\(text)")
+        #expect(text.contains("R0 ") && text.contains("logs"), "\(text)")
       }
       guard replicas == 4 else { break }
       driver = try ScreenDriver(replicas: 13)

@@ -121,7 +121,7 @@ import Testing
     #expect(tabRows.contains { $0.contains("Change to view \(view):") })
     let output = session.enter("view-change").output
     #expect(output[0].hasPrefix("the primary of view \(view) is "))
-    #expect(tabRows.contains { $0.contains("NEW-VIEW (O)") })
+    #expect(tabRows.contains { $0.contains("NEW-VIEW") })
   }
 
   @Test func `the "state" query reports how many messages a request needed`() throws {

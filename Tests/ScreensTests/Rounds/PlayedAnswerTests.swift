@@ -23,7 +23,7 @@ import Testing
     #expect((4...14).contains(steps.count) && steps == steps.sorted())
     driver.expectWholeOutcome(outcome.paragraphs + (outcome.overlap == nil ? [] : ["in both"]))
     #expect(
-      driver.lines(of: "logs").map { $0.prefix(3) } == ["seq", "R0 ", "R1 ", "R2 ", "R3 "],
+      driver.lines(of: "logs").map { $0.prefix(3) } == ["log", "R0 ", "R1 ", "R2 ", "R3 "],
       "\(driver.text)")
     #expect(!driver.shows("Time passes") && !driver.shows("ignores"))
     driver.press(.pageDown)
@@ -104,7 +104,7 @@ import Testing
   @Test func `a forged request is marked, and keeps its letter`() throws {
     var driver = try ScreenDriver("", "misbehave R0 invent-request")
     driver.type("O")
-    driver.expectWholeOutcome(["A is forged, and B is genuine.", "[B✓"])
+    driver.expectWholeOutcome(["A is forged, and B is genuine.", "[B ✓"])
     driver.press(.escape)
     driver.expect("A◆ is forged")
   }

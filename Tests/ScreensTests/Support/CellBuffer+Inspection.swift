@@ -40,6 +40,9 @@ extension Role {
     ("key", .key),
     ("lesson", .lesson), ("notice", .notice),
     ("digest-a", .requestA), ("digest-b", .requestB), ("digest-c", .requestC),
-    ("digest-d", .requestD),
+    ("digest-d", .requestD), ("pre-prepared cell", .prePreparedCell),
+    ("prepared cell", .preparedCell), ("committed cell", .committedCell),
+    ("executed cell", .executedCell), ("free cell", .freeCell), ("missing cell", .missingCell),
+    ("new-view cell", .newViewCell), ("marker", .brightCellMarker),
   ]
 }

@@ -58,10 +58,16 @@ func expectValidLayout(
     "\(failureContext): \(footer)",
     sourceLocation: sourceLocation)
   if model.tab == .cluster, !model.display.isZoomed {
-    let visiblePartNames = screenParts.filter { !$0.region.isEmpty }.map(\.name)
+    let visibleParts = screenParts.filter { !$0.region.isEmpty }
+    let logRows = visibleParts.filter { $0.name == "logs" }.flatMap { part in
+      var buffer = CellBuffer(size: size)
+      part.draw(&buffer)
+      return buffer.lines(of: part.region)
+    }
     #expect(
-      model.world.machines.allSatisfy { visiblePartNames.contains("\($0)") }
-        || visiblePartNames.count { $0 == "logs" } > 1, "\(failureContext)",
+      model.world.machines.allSatisfy { id in
+        visibleParts.contains { $0.name == "\(id)" } || logRows.contains { $0.hasPrefix("\(id) ") }
+      }, "\(failureContext)",
       sourceLocation: sourceLocation)
   }
 }

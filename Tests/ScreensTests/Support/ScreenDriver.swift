@@ -134,10 +134,10 @@ extension ScreenDriver {
   /// Whether the first 40 characters of the current status message appear on the screen.
   var showsNotice: Bool { model.notice.map { shows(String($0.text.prefix(40))) } ?? false }
 
-  /// A copy whose Cluster tab shows the cards, also where the diagram would take their place.
+  /// A copy whose Cluster tab shows the cards below the logs.
   var withCards: ScreenDriver {
     var copy = self
-    copy.model.display.wantsCards = true
+    copy.model.display.chosenPicture = .cards
     return copy
   }
 
@@ -181,10 +181,12 @@ extension LadderDrawing {
 }
 
 extension String {
-  /// Returns whether this screen text contains the words, ignoring line breaks, extra spaces and
-  /// vertical borders.
+  /// Returns whether this screen text contains the words, ignoring line breaks, extra spaces,
+  /// vertical borders and the padding of a cell within its brackets.
   func containsWords(_ words: String) -> Bool {
-    replacing("\n▌", with: "\n").replacing(#/[\s┃│]+/#, with: " ").contains(words)
+    replacing("\n▌", with: "\n").replacing(#/[\s┃│]+/#, with: " ")
+      .replacing("‹ ›", with: "‹›").replacing("‹ ", with: "‹").replacing(" ›", with: "›")
+      .contains(words.replacing("‹ ›", with: "‹›"))
   }
 }
 

@@ -36,7 +36,7 @@ import Testing
     guard driver.model.tab == .cluster else { return }
     let screen = draw(driver.model, driver.size)
     let rows = parts(of: driver.model, driver.size).filter { $0.name == "logs" }.flatMap {
-      screen.lines(of: $0.region).dropFirst().filter { !$0.allSatisfy(\.isWhitespace) }
+      screen.lines(of: $0.region).dropFirst().filter { $0.contains(#/^(R\d|\d+ replicas)/#) }
     }
     let counts = rows.map { row -> Int in
       if let match = row.prefixMatch(of: #/(\d+) replicas/#) { return Int(match.1) ?? 0 }
@@ -87,7 +87,7 @@ import Testing
     let names = driver.lines(of: "logs").dropFirst().map { row in
       row.prefix { $0 != "[" }.split(separator: " ").joined(separator: " ")
     }
-    #expect(names == ["R0 ◆", "R1-R6 R8-R15", "R7 ✗"], "\(driver.text)")
+    #expect(names == ["R0 ◆ v1", "R1-R6 R8-R15 v1", "R7 ✗ v0 crashed"], "\(driver.text)")
     #expect(!driver.lines(of: "quorums").isEmpty)
   }
 

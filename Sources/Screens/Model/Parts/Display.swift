@@ -13,10 +13,8 @@ package struct Display: Sendable {
   var showsDetails: Bool = false
   /// Whether the user wants to see each replica's stored values; nil leaves that to the lesson.
   var wantsValues: Bool?
-  /// Whether the Cluster tab shows the diagram below the cards, and not the network.
-  var prefersDiagram: Bool = true
-  /// Whether the user wants the cards where only they or the diagram fit; nil leaves that to the lesson.
-  var wantsCards: Bool?
+  /// What the user wants below the logs of the Cluster tab; nil leaves that to the lesson.
+  var chosenPicture: ClusterPicture?
   var diagramAxis: MessageDiagram.Axis = .phases
   /// Whether only the focused pane is shown.
   package internal(set) var isZoomed: Bool = false
@@ -29,8 +27,7 @@ package struct Display: Sendable {
   var copyForNewScenario: Display {
     Display(
       size: size, isPlainMode: isPlainMode, wantsBigMode: wantsBigMode,
-      showsDetails: showsDetails,
-      prefersDiagram: prefersDiagram, wantsCards: wantsCards)
+      showsDetails: showsDetails, chosenPicture: chosenPicture)
   }
 
   /// Whether big mode (the enlarged layout for projectors) is on, by the user's choice or because
@@ -44,11 +41,8 @@ package struct Display: Sendable {
   /// Big mode is designed for large fonts on a projector, so it needs fewer rows and columns.
   var isBigModeForced: Bool { meetsMinimumSize && !fits(minimumScreenSize) }
 
-  /// Whether the Cluster tab has space to draw the network or the sequence diagram below the
-  /// replicas.
-  var fitsNetworkOrDiagram: Bool {
-    size.columns >= 100 && size.rows >= 34 && !isBigMode && !isZoomed
-  }
+  /// Whether the screen has room for tall logs, and for a second picture on the View change tab.
+  var isLarge: Bool { fits(Size(columns: 100, rows: 34)) && !isBigMode && !isZoomed }
 
   private func fits(_ minimum: Size) -> Bool {
     size.columns >= minimum.columns && size.rows >= minimum.rows

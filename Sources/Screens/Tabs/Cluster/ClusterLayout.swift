@@ -1,116 +1,194 @@
 internal import Cells
+internal import Evidence
 internal import Language
 internal import PBFT
 internal import Simulation
 
+/// What the Cluster tab shows below the logs.
+enum ClusterPicture: Sendable {
+  case diagram, cards, network
+  /// Where the diagram does not fit, the logs take its room.
+  case logsAlone
+}
+
 /// The screen regions of the Cluster tab; the region of a hidden part is empty.
 ///
-/// Outside lessons, they depend only on the screen and the number of replicas.
+/// Outside lessons, they depend only on the screen, the number of replicas and the user's choice.
 struct ClusterLayout {
   /// The log grid, split into several only if there are more replicas than rows.
   private(set) var gridRegions: [Region] = []
   /// The rows of the grid if equal logs are folded.
   private(set) var foldedLogs: LogRows?
-  private(set) var gridRowHeight: Int = 1
-  private(set) var isGridBesideTable: Bool = false
+  private(set) var rowSize: LogRowSize = .oneLine
   private(set) var legendRegion: Region = Region(size: .zero)
   /// The region of the cards or, if they do not fit, of a table of the replicas.
   private(set) var replicasRegion: Region = Region(size: .zero)
   private(set) var hasCards: Bool = false
   private(set) var clientsRegion: Region = Region(size: .zero)
-  /// The region for the diagram or the network below the cards.
-  private(set) var diagramsRegion: Region = Region(size: .zero)
+  private(set) var diagramRegion: Region = Region(size: .zero)
+  private(set) var networkRegion: Region = Region(size: .zero)
 
-  /// Whether there is room for the cards or for the diagram, but not for both.
-  private(set) var offersCardsOrDiagram: Bool = false
-  /// The region of the diagram if it stands in for the cards.
-  private(set) var lanesRegion: Region = Region(size: .zero)
+  /// The pictures that `/` cycles through; the first is the default.
+  private let offeredPictures: [ClusterPicture]
+  private var picture: ClusterPicture
+  private let count: Int
+  /// The rows that no part has taken yet.
+  private var rest: Region
 
   /// How the cards are arranged, and the heights of one card.
   struct Cards {
     let rowCount: Int
     let minimumHeight: Int
-    /// The height that the cards get before the grid gets its legend.
+    /// The height that the cards get before the logs get tall rows.
     let usefulHeight: Int
   }
 
-  private static let minimumDiagramRows: Int = 10
-  /// The width at which the table fits beside the grid.
-  private static let leastColumnsForBoth: Int = 60
+  private static let leastDiagramColumns: Int = 76
+  private static let leastNetworkRows: Int = 10
 
-  init(_ region: Region, _ scene: Scene, cards: Cards) {
-    self.init(withCardsIn: region, scene, cards: cards)
-    // The diagram needs a heading, a client, and two rows for each replica.
-    let (grid, below): (Region, Region) = region.split(top: scene.totalReplicaCount + 1)
-    let spareRows: Int = below.rows - 2 - 2 * scene.totalReplicaCount
-    offersCardsOrDiagram =
-      diagramsRegion.isEmpty && spareRows >= 0 && region.columns >= 76 && !scene.display.isBigMode
-    guard offersCardsOrDiagram, !scene.prefersCards else { return }
-    (gridRegions, gridRowHeight, isGridBesideTable, hasCards) = ([grid], 1, false, false)
-    (replicasRegion, clientsRegion) = (Region(size: .zero), Region(size: .zero))
-    (legendRegion, lanesRegion) = below.split(top: spareRows > 1 ? 1 : 0) as (Region, Region)
+  var nextPicture: ClusterPicture {
+    let index: Int = offeredPictures.firstIndex(of: picture) ?? 0
+    return offeredPictures[(index + 1) % offeredPictures.count]
   }
 
-  private init(withCardsIn region: Region, _ scene: Scene, cards: Cards) {
+  init(_ region: Region, _ scene: Scene, cards: () -> Cards) {
+    count = scene.totalReplicaCount
+    rest = region
+    offeredPictures = Self.offeredPictures(region, scene)
+    let choice: ClusterPicture? = offeredPictures.first { $0 == scene.display.chosenPicture }
+    picture = choice ?? offeredPictures[0]
+    let usualSize: LogRowSize = usualRowSize(scene)
+    let needsCards: Bool =
+      scene.showsValues
+      || scene.pointedItems.needsCards(beside: scene.logGrid.logs, showingVotes: usualSize.isTall)
+    if choice == nil, needsCards, scene.teachingAids.answer == nil {
+      let keepsDiagram: Bool = scene.display.isLarge && picture == .diagram
+      picture = .cards
+      if keepsDiagram, placeCardsAboveDiagram(scene, cards(), usualSize) { return }
+    }
+    switch picture {
+    case .diagram:
+      placeLogs(usualSize, scene, leaving: min(rowsBelowOneLineLogs, usualDiagramRows))
+      diagramRegion = rest
+    case .network:
+      let rows: Int = Self.leastNetworkRows + 1
+      placeLogs(rowSize(atMost: usualSize, leaving: rows), scene, leaving: rows)
+      clientsRegion = take(1)
+      networkRegion = rest
+    case .logsAlone:
+      let clientRows: Int = Self.clientRows(scene)
+      placeLogs(usualSize, scene, leaving: scene.pointedItems.includesClientOrMessage ? 1 : 0)
+      clientsRegion = take(clientRows)
+    case .cards: placeCards(scene, cards(), scene.display.isLarge ? usualSize : .oneLine)
+    }
+  }
+
+  private static func offeredPictures(_ region: Region, _ scene: Scene) -> [ClusterPicture] {
     let count: Int = scene.totalReplicaCount
-    let clientRows: Int = scene.display.isBigMode ? 0 : 1
-    let (listRows, cardRows): (Int, Int) = (count + 1, cards.rowCount * cards.minimumHeight)
-    let freeRows: Int = region.rows - clientRows - listRows
-    var rest: Region = region
-    func take(_ rows: Int) -> Region {
-      defer { rest = rest.inset(top: rows) }
-      return rest.split(top: rows).top
+    let rowsBelowLogs: Int = region.rows - (count + 2)
+    // The diagram needs a heading and a client. On a large screen, one row for each replica will do.
+    let diagramRows: Int = scene.display.isLarge ? count + 3 : 2 * count + 1
+    let fitsDiagram: Bool =
+      rowsBelowLogs >= diagramRows && region.columns >= leastDiagramColumns
+      && !scene.display.isBigMode
+    let fitsNetwork: Bool = scene.display.isLarge && rowsBelowLogs > leastNetworkRows
+    return [fitsDiagram ? .diagram : .logsAlone, .cards] + (fitsNetwork ? [.network] : [])
+  }
+
+  /// A heading, a client, and two rows for each replica, the last of which takes the caption.
+  private var usualDiagramRows: Int { 2 * count + 2 }
+
+  private var rowsBelowOneLineLogs: Int { rest.rows - (count + 2) }
+
+  /// Big mode has a row for the clients only if a lesson points at it.
+  private static func clientRows(_ scene: Scene) -> Int {
+    scene.display.isBigMode && !scene.pointedItems.includesClientOrMessage ? 0 : 1
+  }
+
+  /// Returns the size of the logs above the default picture, which the other pictures try to keep.
+  private func usualRowSize(_ scene: Scene) -> LogRowSize {
+    guard offeredPictures[0] == .diagram else {
+      let isBigMode: Bool = scene.display.isBigMode
+      var size: LogRowSize = rowSize(
+        atMost: LogRowSize(pitch: isBigMode ? 6 : 3), leaving: Self.clientRows(scene))
+      size.prefersWideCells = isBigMode
+      return size
     }
-    let pointed: LessonHighlights = scene.pointedItems
-    let needsCards: Bool = pointed.includesCardOnlyItem && cardRows <= region.rows - clientRows
-    hasCards = cardRows <= freeRows || needsCards
-    let fitsTableAndGrid: Bool =
-      listRows <= freeRows || listRows <= region.rows && region.columns >= Self.leastColumnsForBoth
-    if hasCards ? cardRows > freeRows : !fitsTableAndGrid && pointed.includesItemOutsideGrid {
-      // What the lesson points at leaves no room for the grid.
-      replicasRegion = take(region.rows - clientRows)
-    } else if hasCards || listRows <= freeRows {
-      // The grid goes above the cards or the table.
-      let fullRows: Int = hasCards ? cards.rowCount * max(cards.usefulHeight, 10) : listRows
-      let diagramRows: Int = scene.display.fitsNetworkOrDiagram ? Self.minimumDiagramRows : 0
-      if freeRows - fullRows - diagramRows > count + 2 { gridRowHeight = 2 }
-      gridRegions = [take(1 + count * gridRowHeight)]
-      legendRegion = take(
-        freeRows > (hasCards ? cards.rowCount * cards.usefulHeight : listRows) ? 1 : 0)
-      let spareRows: Int = rest.rows - clientRows - fullRows - diagramRows
-      let hasDiagrams: Bool =
-        diagramRows > 0
-        && fullRows + spareRows >= (hasCards ? max(cardRows, fullRows - 2) : listRows)
-      replicasRegion = take(
-        hasDiagrams
-          ? fullRows + min(spareRows, hasCards ? max(spareRows - 12, 0) / 2 : 0)
-          : rest.rows - clientRows)
-    } else if listRows <= region.rows {
-      // The table and the grid share their rows.
-      let tableWidth: Int =
-        region.columns < Self.leastColumnsForBoth
-        ? 0 : min(max(region.columns - 44, 20), region.columns / 2)
-      let (table, grid): (Region, Region) = take(listRows).split(left: tableWidth)
-      (replicasRegion, gridRegions, isGridBesideTable) = (table, [grid], tableWidth > 0)
-      legendRegion = take(freeRows > 0 ? 1 : 0)
-    } else if scene.openOutcome != nil,
-      let rows = LogRows(scene, atMost: region.rows - clientRows - 1)
-    {
+    guard scene.display.isLarge else { return .oneLine }
+    let size: LogRowSize = rowSize(atMost: LogRowSize(pitch: 3), leaving: usualDiagramRows)
+    // The logs grow further only once the diagram is roomy too.
+    let largerSize: LogRowSize = rowSize(atMost: LogRowSize(pitch: 4), leaving: 5 * count + 4)
+    return largerSize.pitch > size.pitch ? largerSize : size
+  }
+
+  /// Returns the largest size that leaves these rows below the logs and their legend.
+  private func rowSize(atMost limit: LogRowSize, leaving rows: Int) -> LogRowSize {
+    LogRowSize.largest(logCount: count, rows: rest.rows - rows - 1, maxPitch: limit.pitch)
+  }
+
+  private mutating func take(_ rows: Int) -> Region {
+    let (top, below): (Region, Region) = rest.split(top: rows)
+    rest = below
+    return top
+  }
+
+  /// Places the logs and, unless it needs one of the rows to leave, their legend.
+  private mutating func placeLogs(_ size: LogRowSize, _ scene: Scene, leaving rows: Int = 0) {
+    rowSize = size
+    let gridRows: Int = size.gridRows(logCount: count)
+    if gridRows <= rest.rows {
+      gridRegions = [take(gridRows)]
+    } else if scene.openOutcome != nil, let logs = LogRows(scene, atMost: rest.rows - 2) {
       // The run is at rest, so folded logs do not change their places from step to step.
-      foldedLogs = rows
-      gridRegions = [take(1 + rows.logs.count)]
-      legendRegion = take(rest.rows > clientRows ? 1 : 0)
+      foldedLogs = logs
+      gridRegions = [take(1 + logs.logs.count)]
     } else {
-      // Only the logs fit, in several grids side by side.
-      let perGrid: Int = max(region.rows - clientRows - 1, 1)
-      let gridCount: Int = (count + perGrid - 1) / perGrid
+      let logsPerGrid: Int = max(rest.rows - 2, 1)
+      let gridCount: Int = (count + logsPerGrid - 1) / logsPerGrid
       gridRegions = take(1 + (count + gridCount - 1) / gridCount).columns(gridCount)
-      legendRegion = take(rest.rows > clientRows ? 1 : 0)
     }
+    // On a large screen, a gap keeps the legend's colours apart from the last replica's cells.
+    let hasGap: Bool = size.pitch > 2 && scene.display.isLarge && rest.rows > rows + 1
+    if hasGap { rest = rest.inset(top: 1) }
+    legendRegion = take(rest.rows > rows ? 1 : 0)
+  }
+
+  /// Places the cards or the table below the logs or, if both do not fit, in their place.
+  private mutating func placeCards(_ scene: Scene, _ cards: Cards, _ usualSize: LogRowSize) {
+    let clientRows: Int = Self.clientRows(scene)
+    let listRows: Int = count + 1
+    let cardRows: Int = cards.rowCount * cards.minimumHeight
+    let rowsBelowLogs: Int = rest.rows - listRows - clientRows
+    let needsCards: Bool =
+      scene.pointedItems.includesCardOnlyItem && cardRows <= rest.rows - clientRows
+    hasCards = cardRows <= rowsBelowLogs || needsCards
+    let leastRows: Int = hasCards ? cardRows : listRows
+    if leastRows <= rowsBelowLogs {
+      let usefulRows: Int = hasCards ? cards.rowCount * cards.usefulHeight : listRows
+      let size: LogRowSize = rowSize(atMost: usualSize, leaving: usefulRows + clientRows)
+      placeLogs(size, scene, leaving: leastRows + clientRows)
+    }
+    replicasRegion = take(rest.rows - clientRows)
     clientsRegion = take(clientRows)
-    if scene.display.fitsNetworkOrDiagram, rest.rows >= Self.minimumDiagramRows {
-      diagramsRegion = rest
-    }
+  }
+
+  /// Places the logs, the cards that a lesson needs and the diagram; returns false if they do not fit.
+  private mutating func placeCardsAboveDiagram(
+    _ scene: Scene, _ cards: Cards, _ usualSize: LogRowSize
+  ) -> Bool {
+    let rowsBelowLogs: Int = rowsBelowOneLineLogs
+    let cardRows: Int = cards.rowCount * cards.minimumHeight
+    let fitsCards: Bool =
+      cardRows + usualDiagramRows <= rowsBelowLogs || cardRows <= count + 1
+      || scene.pointedItems.includesCardOnlyItem
+    let rows: Int = fitsCards ? cardRows : count + 1
+    guard rows + count + 2 <= rowsBelowLogs else { return false }
+    hasCards = fitsCards
+    let wantedRows: Int = min(rows + usualDiagramRows, rowsBelowLogs)
+    placeLogs(rowSize(atMost: usualSize, leaving: wantedRows), scene, leaving: wantedRows)
+    replicasRegion = take(rows)
+    diagramRegion = rest
+    return true
   }
 }
 

@@ -5,7 +5,7 @@ internal import Simulation
 
 /// A keyboard or mouse action specific to the Cluster tab.
 enum ClusterAction: TabAction {
-  /// Swaps the diagram with the cards or, where both fit, with the picture of the network.
+  /// Shows the next picture below the logs: the diagram, the cards or, if it fits, the network.
   case swapDiagram
   /// A click on a message in a replica's log.
   ///
@@ -18,16 +18,12 @@ enum ClusterAction: TabAction {
   func perform(on tab: inout ClusterTab, _ context: inout ActionContext) {
     switch self {
     case .moveInLog(let direction): Self.moveInLog(direction, &context)
-    case .swapDiagram
-    where !context.display.isZoomed
-      && ClusterDrawing(scene: context.scene).clusterLayout(context.layout.tabContent)
-        .offersCardsOrDiagram:
-      context.display.wantsCards = !context.scene.prefersCards
-    case .swapDiagram where context.display.fitsNetworkOrDiagram:
-      context.display.prefersDiagram.toggle()
+    case .swapDiagram where context.display.isZoomed:
+      context.showError("a zoomed pane has no other picture; press z to zoom out")
     case .swapDiagram:
-      context.showError(
-        "the screen is too small to add a picture; N shows the network, D shows the diagram")
+      let layout: ClusterLayout = ClusterDrawing(scene: context.scene).clusterLayout(
+        context.layout.tabContent)
+      context.display.chosenPicture = layout.nextPicture
     case .clickLogLine(context.cursor.replica, let messageID)
     where context.cursor.focus == .replicas:
       context.request(.action(.inspectMessage(messageID)))
@@ -116,8 +112,8 @@ extension ClusterTab {
       )
     {
       context.request(.action(.onTab(ClusterAction.moveInLog(distance))))
-    } else if display.isBigMode {
-      context.showError("large panes list no events; - returns to the normal size")
+    } else if display.isBigMode, display.isZoomed {
+      context.request(.action(.onTab(ClusterAction.moveInLog(distance))))
     } else if display.isZoomed {
       scrollLog(
         of: replica, drawing.zoomLayout(layout.tabContent.inset(by: 1), replica).logRegion,

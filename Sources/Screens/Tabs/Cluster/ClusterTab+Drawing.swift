@@ -5,30 +5,33 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Draws the Cluster tab: the log grid, a card or table row for each replica, and the clients.
-///
-/// A large screen adds the diagram or the network. On a small one, the diagram replaces the cards.
+/// Draws the Cluster tab: the logs, and below them the diagram, the cards or the network.
 struct ClusterDrawing: Drawing {
   let scene: Scene
   var logScroll: LogScrollPosition?
 
   func clusterLayout(_ region: Region) -> ClusterLayout {
-    let rowCount: Int = cardRowCount(region)
-    let width: Int = region.columns / ((scene.totalReplicaCount + rowCount - 1) / rowCount) - 2
-    let height: Int = minimumCardHeight(width: width)
-    return ClusterLayout(
-      region, scene,
-      cards: display.isBigMode
-        ? bigModeCards(region)
-        : ClusterLayout.Cards(
-          rowCount: rowCount, minimumHeight: height,
-          usefulHeight: height + (scene.isInLesson ? 0 : 1)))
+    let area: Region = region.inset(left: viewPanelWidth(in: region))
+    return ClusterLayout(area, scene) {
+      let rowCount: Int = cardRowCount(area)
+      let width: Int = area.columns / ((scene.totalReplicaCount + rowCount - 1) / rowCount) - 2
+      let height: Int = minimumCardHeight(width: width)
+      return ClusterLayout.Cards(
+        rowCount: rowCount, minimumHeight: height, usefulHeight: height + 3)
+    }
   }
+
+  /// Big mode shows the view in block digits if the logs can spare the columns.
+  private func viewPanelWidth(in region: Region) -> Int {
+    display.isBigMode && region.columns >= 100 ? Self.viewPanelWidth : 0
+  }
+
+  private static let viewPanelWidth: Int = 12
 
   /// Whether the tab draws messages, in the diagram or in the network.
   var showsMessages: Bool {
     let layout: ClusterLayout = clusterLayout(BodyLayout(scene).tabContent)
-    return !display.isZoomed && !(layout.lanesRegion.isEmpty && layout.diagramsRegion.isEmpty)
+    return !display.isZoomed && !(layout.diagramRegion.isEmpty && layout.networkRegion.isEmpty)
   }
 
   func cardRowCount(_ region: Region) -> Int {
@@ -38,85 +41,44 @@ struct ClusterDrawing: Drawing {
   }
 
   func parts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
-    if display.isBigMode, !(display.isZoomed && scene.cursor.focus == .messages) {
-      return bigModeParts(bodyLayout.tabContent)
-        + InFlightListDrawing(scene: scene).parts(bodyLayout)
+    let region: Region = bodyLayout.tabContent
+    if display.isZoomed {
+      let isBigReplica: Bool = display.isBigMode && scene.cursor.focus == .replicas
+      return isBigReplica ? enlargedLogParts(region) : zoomedScreenParts(region)
     }
-    if display.isZoomed { return zoomedScreenParts(bodyLayout.tabContent) }
-    let layout: ClusterLayout = clusterLayout(bodyLayout.tabContent)
-    guard layout.lanesRegion.isEmpty else {
-      return logGridParts(layout) + diagramParts(layout.lanesRegion, replacesCards: true)
-        + InFlightListDrawing(scene: scene).parts(bodyLayout)
+    let layout: ClusterLayout = clusterLayout(region)
+    var parts: [ScreenPart] = partsAbovePicture(layout)
+    let panel: Region = region.split(left: viewPanelWidth(in: region)).left
+    if !panel.isEmpty { parts.append(scene.viewPanel(scene.clusterView.view, panel)) }
+    if !layout.diagramRegion.isEmpty {
+      parts += diagramParts(layout.diagramRegion, replacesCards: layout.replicasRegion.isEmpty)
     }
-    return partsAboveDiagram(layout) + diagramOrNetworkParts(layout.diagramsRegion)
-      + InFlightListDrawing(scene: scene).parts(bodyLayout)
+    if !layout.networkRegion.isEmpty {
+      parts.append(NetworkDrawing(scene: scene).screenPart("network", layout.networkRegion))
+    }
+    return parts + InFlightListDrawing(scene: scene).parts(bodyLayout)
   }
 
-  /// Returns the logs, the cards or the table, and the clients.
-  func partsAboveDiagram(_ layout: ClusterLayout) -> [ScreenPart] {
-    let replicaParts: [ScreenPart] =
-      !layout.hasCards
-      ? replicaRowParts(layout.replicasRegion, layout)
-      : cards(in: layout).map { card in
+  /// Returns the logs, any cards or table, and any row of the clients.
+  func partsAbovePicture(_ layout: ClusterLayout) -> [ScreenPart] {
+    var parts: [ScreenPart] = logGridParts(
+      layout.foldedLogs ?? LogRows(unfolded: scene.logGrid.logs), in: layout.gridRegions,
+      legend: layout.legendRegion, size: layout.rowSize, nextPicture: layout.nextPicture)
+    if layout.hasCards {
+      parts += cards(in: layout).map { card in
         ScreenPart("\(card.id)", card.region, hitTest: { target(at: $0, in: card) }) {
           draw(&$0, card)
         }
       }
-    return logGridParts(layout) + replicaParts + [
-      ScreenPart(
-        "clients", layout.clientsRegion,
-        hitTest: { client(at: $0, layout.clientsRegion).map(ClickTarget.client) }
-      ) { drawClients(&$0, layout.clientsRegion) }
-    ]
-  }
-
-  func logGridParts(_ layout: ClusterLayout) -> [ScreenPart] {
-    logGridParts(
-      layout.foldedLogs ?? LogRows(unfolded: scene), in: layout.gridRegions,
-      legend: layout.legendRegion, rowHeight: layout.gridRowHeight,
-      showsNames: !layout.isGridBesideTable, keys: legendKeys(layout))
-  }
-
-  /// Returns the logs, divided between `gridRegions`, and the line that explains their symbols.
-  func logGridParts(
-    _ rows: LogRows, in gridRegions: [Region], legend legendRegion: Region, rowHeight: Int = 1,
-    showsNames: Bool = true, keys: [(action: ClusterAction, meaning: String)] = []
-  ) -> [ScreenPart] {
-    let regions: [Region] = gridRegions.map { $0.inset(left: showsNames ? 1 : 0, right: 1) }
-    guard let narrowest = regions.last else { return [] }
-    let grid: LogGridDrawing = LogGridDrawing(
-      scene, width: narrowest.columns, showsNames: showsNames, foldedNames: rows.foldedNames)
-    let perGrid: Int = (rows.logs.count + regions.count - 1) / regions.count
-    let legend: Region = legendRegion.inset(horizontally: 1)
-    return regions.enumerated().map { index, region in
-      grid.screenPart(
-        region, logs: Array(rows.logs.dropFirst(index * perGrid).prefix(perGrid)),
-        rowHeight: rowHeight)
-    } + [
-      ScreenPart("log legend", legend) {
-        scene.putLines(&$0, [grid.legendLine(width: legend.columns, keys: keys)], in: legend)
+    } else {
+      parts += replicaRowParts(layout.replicasRegion, layout)
+    }
+    let clients: Region = layout.clientsRegion
+    guard !clients.isEmpty else { return parts }
+    return parts + [
+      ScreenPart("clients", clients, hitTest: { client(at: $0, clients).map(ClickTarget.client) }) {
+        drawClients(&$0, clients)
       }
-    ]
-  }
-
-  private func diagramOrNetworkParts(_ region: Region) -> [ScreenPart] {
-    guard region.rows > 0 else { return [] }
-    return display.prefersDiagram
-      ? diagramParts(region, replacesCards: false)
-      : [NetworkDrawing(scene: scene).screenPart("network", region)]
-  }
-
-  private func legendKeys(_ layout: ClusterLayout) -> [(action: ClusterAction, meaning: String)] {
-    // The footer has the keys of an outcome.
-    guard scene.tab == .cluster, scene.openOutcome == nil else { return [] }
-    let other: String? =
-      if layout.offersCardsOrDiagram {
-        layout.lanesRegion.isEmpty ? "the diagram" : "details"
-      } else {
-        layout.diagramsRegion.isEmpty || !display.prefersDiagram ? nil : "the network"
-      }
-    return (other.map { [(.swapDiagram, "for \($0)")] } ?? []) + [
-      (.moveInLog(1), "to select a cell")
     ]
   }
 }
@@ -201,12 +163,17 @@ extension ClusterDrawing {
     let node: Principal = .client(client.id)
     var line: [Span] =
       [scene.nameLabel(of: client.id)] + clientStatusSpans(client, isLong: isLong)
-    if scene.pointedItems.includes(.timer(node, .retry)),
-      let timer = scene.pendingTimers.first(where: { $0.owner == node })
-    {
+    if let timer = pointedRetryTimer(of: client) {
       line.append(Span(", resends in \(scene.countdown(to: timer.due))"))
     }
     return line.highlighted(if: scene.highlights.includes(node: node))
+  }
+
+  /// Returns the client's running timer if the lesson points at it.
+  func pointedRetryTimer(of client: Client) -> PendingTimer? {
+    let node: Principal = .client(client.id)
+    guard scene.pointedItems.includes(.timer(node, .retry)) else { return nil }
+    return scene.pendingTimers.first { $0.owner == node }
   }
 
   func hasAcceptedWrongResult(_ client: Client) -> Bool {

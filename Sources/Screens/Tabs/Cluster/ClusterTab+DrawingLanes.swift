@@ -3,7 +3,6 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Draws the diagram of the Cluster tab, whose labels stand in for the cards if those are hidden.
@@ -11,8 +10,14 @@ extension ClusterDrawing {
   func fittedDiagram(in region: Region, replacesCards: Bool) -> (MessageDiagram, DiagramLayout) {
     let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
     var whole: MessageDiagram = drawing.shownDiagram
-    let clientRows: Int = min(
-      max(drawing.clientRowCount(whole), 1), max(region.rows - 1 - 2 * scene.totalReplicaCount, 1))
+    // A lesson gets the usual rows too, so that no lane moves while it runs.
+    let wantedRows: Int = max(drawing.clientRowCount(whole), drawing.usualClientRowCount, 1)
+    // The caption gives up its row only to a client that the lesson points at.
+    let spareRows: Int = region.rows - 2 * scene.totalReplicaCount
+    let pointedCount: Int = world.clients.count {
+      scene.pointedItems.includes(node: .client($0.id))
+    }
+    let clientRows: Int = max(min(wantedRows, spareRows - 1), min(pointedCount, spareRows), 1)
     if replacesCards {
       whole.nodes = clients(of: whole, rows: clientRows) + world.machines.map(Principal.replica)
     }
@@ -92,7 +97,10 @@ extension ClusterDrawing {
   private func clientLabel(_ client: Client, width: Int) -> [Span] {
     let name: Span = scene.nameLabel(of: client.id)
     let statuses: [[Span]]
-    if world.hasOnlyDigests(at: client) {
+    if let timer = pointedRetryTimer(of: client) {
+      let countdown: String = scene.countdown(to: timer.due)
+      statuses = ["resends in \(countdown)", "timer \(countdown)", countdown].map { [Span($0)] }
+    } else if world.hasOnlyDigests(at: client) {
       statuses = ["has digests only", "has digests"].map { [Span($0, Style(.notice))] }
     } else if !client.pipelinedRequests.isEmpty {
       let count: Int = client.unansweredRequests.count
@@ -112,25 +120,5 @@ extension ClusterDrawing {
     }
     let label: [Span] = firstFitting(width, (statuses + [[]]).map { [name] + $0 })
     return label.highlighted(if: scene.highlights.includes(node: .client(client.id)))
-  }
-}
-
-extension Scene {
-  /// Whether the cards are shown where only they or the diagram fit.
-  ///
-  /// A lesson keeps its choice from stop to stop, until it points at something that needs the other.
-  var prefersCards: Bool {
-    if let choice = display.wantsCards { return choice }
-    guard teachingAids.answer == nil else { return false }
-    if showsValues { return true }
-    guard let lesson else { return false }
-    let stops: [LessonDisplaySettings] = lesson.displaySettingsByStop
-    // Only the cards count votes, so a question about their number needs them.
-    let hidesNeededVotes: Bool = stops.contains { $0.omittedParts.contains(.neededVotes) }
-    let current: Int = lesson.latestStopIndex(in: history) ?? 0
-    return (stops.prefix(current + 1).reversed() + stops.dropFirst(current + 1)).lazy
-      .filter { $0.tabSelection ?? .cluster == .cluster }
-      .compactMap { LessonHighlights($0.highlights, in: self.world).needsCards }.first
-      ?? hidesNeededVotes
   }
 }

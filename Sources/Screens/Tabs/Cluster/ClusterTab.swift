@@ -16,7 +16,7 @@ struct ClusterTab: TabDefinition {
   static let keys: [KeyBinding] = [
     keyBinding(
       [.character("/")], "/", ClusterAction.swapDiagram, "swap",
-      "swap the diagram with the cards or, on a large screen, with the network"
+      "show the diagram, the cards or, on a large screen, the network below the logs"
     ).allowedToBeUnbound,
     keyBinding(
       [.character("\\"), .wordRight], "\\ Alt-→", ClusterAction.moveInLog(1), "seq",
@@ -195,7 +195,7 @@ extension TraceEvent.Kind {
 extension ClusterDrawing {
   var legend: [LegendSection] {
     [
-      LogColumnDrawing(scene: scene).legendSection,
+      LogCellDrawing(scene: scene, width: 1).legendSection,
       LegendSection(
         title: "Phase symbols",
         lines: [
@@ -213,6 +213,10 @@ extension ClusterDrawing {
         title: "Replica symbols",
         lines: [
           (Span.symbol(glyphs.primary, Style(.leader)), "the primary of its view"),
+          (
+            Span.symbol(glyphs.oldPrimary, .muted),
+            "the primary of a view that the others have left"
+          ),
           (
             Span.symbol(glyphs.crashed, .fault),
             "crashed: sends and receives nothing, and keeps only its disk"

@@ -32,8 +32,11 @@ struct DiagramLayout {
     let spacing: Int = min(max(spacedRows / max(replicaCount - (clientRows == 0 ? 1 : 0), 1), 1), 8)
     // Two rows for each replica matter more than the gap below the clients.
     let isTight: Bool =
-      spacing == 1 && nameWidth > 7 && body.rows > 2 * replicaCount + lastClientRow
-    rowSpacing = isTight ? 2 : spacing
+      spacing == 1 && nameWidth > 7 && body.rows >= 2 * replicaCount + lastClientRow
+    // With room for more, the gap below the clients may likewise be one row smaller than the others.
+    let lacksOneRow: Bool =
+      clientRows > 0 && (2..<8).contains(spacing) && spacedRows + 1 == (spacing + 1) * replicaCount
+    rowSpacing = isTight || lacksOneRow ? spacing + 1 : spacing
     firstReplicaRow = clientRows == 0 ? 0 : min(lastClientRow + spacing, body.rows)
     clientCount = min(clients.count, firstReplicaRow)
     firstClientRow = isTight ? 0 : max(lastClientRow + 1 - clientCount, 0)
@@ -93,6 +96,8 @@ extension MessageDiagram {
 extension DiagramDrawing {
   /// Returns the rows for the clients; outside lessons a fixed number, so that no replica moves.
   func clientRowCount(_ diagram: MessageDiagram) -> Int {
-    scene.isInLesson ? diagram.clients.count : min(world.clients.count, max(settings.batchSize, 2))
+    scene.isInLesson ? diagram.clients.count : usualClientRowCount
   }
+
+  var usualClientRowCount: Int { min(world.clients.count, max(settings.batchSize, 2)) }
 }

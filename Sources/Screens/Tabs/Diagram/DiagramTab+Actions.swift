@@ -61,7 +61,7 @@ extension DiagramDrawing {
     guard selectedSubject == nil, pointed.isEmpty || scene.lessonDisplay.tabSelection != .diagram
     else { return shownPart }
     guard let whole = wholeDiagram?.diagram,
-      pointed.needsCards != false || whole.arrows.contains(where: pointed.includes)
+      !pointed.includesArrow || whole.arrows.contains(where: pointed.includes)
     else { return shownPart }
     return whole
   }

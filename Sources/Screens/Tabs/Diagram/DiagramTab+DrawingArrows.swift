@@ -90,6 +90,7 @@ extension DiagramDrawing {
     let extent: Double
     let style: Style
     let isFaint: Bool
+    let isFalseVote: Bool
 
     var tip: Position { segment.cell(at: extent) }
   }
@@ -103,6 +104,11 @@ extension DiagramDrawing {
     return isUnused && !scene.highlights.includes(arrow)
   }
 
+  /// Returns whether a Byzantine backup votes for a request that nobody has proposed.
+  func isFalseVote(_ arrow: MessageDiagram.Arrow, in diagram: MessageDiagram) -> Bool {
+    world.isFaultySender(arrow.from) && diagram.isVoteWithoutProposal(arrow)
+  }
+
   /// Returns the arrows in drawing order; where they cross, the last one determines the colour.
   private func drawnArrows(_ diagram: MessageDiagram, _ layout: DiagramLayout) -> [DrawnArrow] {
     var ordinary: [DrawnArrow] = []
@@ -111,11 +117,13 @@ extension DiagramDrawing {
     for arrow in diagram.arrows {
       guard let segment = segment(of: arrow, diagram, layout) else { continue }
       let isStillTravelling: Bool = arrow.arrivalTime ?? .start > scene.now
+      let isFalseVote: Bool = isFalseVote(arrow, in: diagram)
       let drawn: DrawnArrow = DrawnArrow(
         arrow: arrow, segment: segment,
         status: isStillTravelling ? .inFlight : arrow.status.category,
         extent: drawnFraction(of: arrow, along: segment, in: diagram),
-        style: style(of: arrow, in: diagram), isFaint: isFaint(arrow, in: diagram))
+        style: isFalseVote ? .fault : style(of: arrow, in: diagram),
+        isFaint: isFaint(arrow, in: diagram), isFalseVote: isFalseVote)
       let crossesOthers: Bool =
         diagram.isConflicting(arrow) || diagram.isLate(arrow)
         || arrow.message.replyKind == .tentative
@@ -141,8 +149,9 @@ extension DiagramDrawing {
   private func drawLine(_ buffer: inout CellBuffer, _ drawn: DrawnArrow, in diagram: MessageDiagram)
   {
     let isDotted: Bool = drawn.isFaint || drawn.status == .lost
-    let pattern: Segment.Pattern =
-      isDotted ? .dotted : diagram.isConflicting(drawn.arrow) ? .dashed : .solid
+    // A false vote is solid, because dashes would vanish among the honest votes.
+    let isDashed: Bool = diagram.isConflicting(drawn.arrow) && !drawn.isFalseVote
+    let pattern: Segment.Pattern = isDotted ? .dotted : isDashed ? .dashed : .solid
     let style: Style = drawn.isFaint ? .muted : drawn.status == .rejected ? .fault : drawn.style
     buffer.draw(
       drawn.segment, part: 0...drawn.extent, pattern, style: style, isASCII: glyphs.isASCII,
@@ -157,6 +166,7 @@ extension DiagramDrawing {
     if drawn.arrow.followsTimeout {
       return (3, cell, Span(Self.timeoutMark, Style(.notice, .bold)))
     }
+    if drawn.isFalseVote { return (4, cell, .symbol(glyphs.faulty, Style(.alert))) }
     return (1, cell, .symbol(glyphs.received, drawn.style))
   }
 
@@ -174,6 +184,7 @@ extension DiagramDrawing {
       )
     }
     if drawn.isFaint { return nil }
+    if drawn.isFalseVote { return (4, drawn.tip, .symbol(glyphs.notEqualSign, Style(.alert))) }
     return drawn.arrow.isVoteForOtherRequest
       ? (1, drawn.tip, .symbol(glyphs.notEqualSign, drawn.style))
       : (2, drawn.tip, .symbol(glyphs.arrowRight, drawn.style))

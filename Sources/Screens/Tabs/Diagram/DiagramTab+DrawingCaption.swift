@@ -24,6 +24,8 @@ extension DiagramDrawing {
     }
     if let forged = diagram.digests.first(where: world.forgedDigests.contains) {
       captionParts.append([scene.colouredLetter(forged), Span(" is forged", .fault)])
+    } else if let falseVotes = falseVotesCaption(diagram, width: width) {
+      captionParts.append(falseVotes)
     } else if diagram.digests.count > 1, prefersLegend {
       captionParts.append([
         Span("dashed = ", .muted), scene.colouredLetter(diagram.digests[1], padded: false),
@@ -118,6 +120,28 @@ extension DiagramDrawing {
     )
   }
 
+  /// Says who votes falsely and who does not count that, if the diagram has no other conflict.
+  private func falseVotesCaption(_ diagram: MessageDiagram, width: Int) -> [Span]? {
+    let conflicting: [MessageDiagram.Arrow] = diagram.arrows.filter(diagram.isConflicting)
+    guard !conflicting.isEmpty, conflicting.allSatisfy({ isFalseVote($0, in: diagram) }) else {
+      return nil
+    }
+    func names(_ nodes: [Principal]) -> String {
+      nodes.uniqued().sorted().map(\.description).joinedAsList()
+    }
+    let recipients: [Principal] = conflicting.filter {
+      $0.status.hasArrived && $0.status.category != .counted
+    }.map(\.to)
+    let votes: [Span] = [
+      .symbol(glyphs.faulty, Style(.alert)),
+      Span(" false votes of \(names(conflicting.map(\.from)))", .fault),
+    ]
+    guard !recipients.isEmpty else { return votes }
+    let mark: [Span] = ["   ", .symbol(glyphs.notEqualSign, Style(.alert))]
+    let verdicts: [String] = [" not counted by \(names(recipients))", " not counted"]
+    return firstFitting(width, verdicts.map { votes + mark + [Span($0, .fault)] } + [votes])
+  }
+
   private func stateTransferText(_ diagram: MessageDiagram) -> String? {
     let recipients: [Principal] = diagram.arrows.filter { $0.message.carriesState }.map(\.to)
     guard !recipients.isEmpty else { return nil }
@@ -151,6 +175,10 @@ extension DiagramDrawing {
       title: "Symbols in the diagram",
       lines: [
         (Span.symbol(word: Self.timeoutMark), "a timer expires"),
+        (
+          Span.symbol(glyphs.faulty, Style(.alert)),
+          "a false vote, for a request that nobody proposed"
+        ),
         (Span.symbol(waitMark), "time passes; the heading says how much"),
         (Span.symbol(foldMark), "rounds that are folded to save room"),
         (Span.symbol(word: "late"), "messages that arrive after the round in which they were sent"),

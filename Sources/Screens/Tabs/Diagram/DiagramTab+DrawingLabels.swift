@@ -48,10 +48,12 @@ extension DiagramDrawing {
   private func phase(of id: ReplicaID, _ n: SequenceNumber, width: Int) -> [Span] {
     let line: [Span] = scene.phaseLine(n, at: id, width: width, padsLetters: false)
     let progress: SequenceProgress = world.progress(of: n, at: id)
-    let lacksLetter: Bool =
-      line.count == 1 && progress.phase == .prePrepared && progress.detail == nil
-    guard lacksLetter, scene.logGrid.column(n).disagreement != nil else { return line }
-    // In a conflict, it matters more which request a replica holds than that the word is whole.
-    return [scene.colouredLetter(progress, padded: false), " ", Span("pre-prep.", line[0].style)]
+    let letter: Span = scene.colouredLetter(progress, padded: false)
+    guard line.count == 1, letter.columns > 0, let phase = progress.phase else { return line }
+    guard [nil, .discarded].contains(progress.detail) else { return line }
+    // It matters more which request a replica holds than that the phase is written in full.
+    let word: String = phase == .prePrepared ? "pre-prep." : phase.name
+    let suffix: String = progress.earlierView == nil ? "" : LogCellDrawing.earlierViewMark
+    return firstFitting(width, [[letter, " ", Span(word + suffix, line[0].style)], line])
   }
 }

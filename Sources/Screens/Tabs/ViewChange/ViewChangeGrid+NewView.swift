@@ -54,6 +54,26 @@ extension ViewChangeGrid {
       [TextSegment(columns: 0..<columns.dividerX + 1, spans: spans)] + voteCountSegments)
   }
 
+  /// The line that leads from the reports in each column to the NEW-VIEW's entry; only in PBFT.
+  var groundsLine: ViewChangeLine? {
+    guard table.hasBegun, !table.derivations.isEmpty, !table.sequences.isEmpty else { return nil }
+    let arrow: Span = Span(Screens.text(scene.glyphs.arrowDown) + " ", Style(.viewChange, .bold))
+    let segments: [TextSegment] = columns.sequenceColumns.compactMap { n, span in
+      let texts: [String] = captions.grounds(at: n)
+      guard !texts.isEmpty else { return nil }
+      let label: Span = Span(firstFitting(span.count - arrow.columns, texts))
+      let indent: Int = max(cells.width - arrow.columns - label.columns, 0) / 2
+      return TextSegment(
+        columns: span, spans: [Span.blank(indent), arrow, label], target: clickTarget(.sequence(n)))
+    }
+    // The words say themselves what is counted.
+    let isCountedInWords: Bool = columns.entryStyle == .words
+    let label: String = isCountedInWords || segments.isEmpty ? "" : captions.reportNoun + "s"
+    return ViewChangeLine(
+      [TextSegment(columns: columns.senderColumnRange, spans: [Span(label, .muted)]), divider]
+        + segments)
+  }
+
   func newViewLine(at index: Int) -> ViewChangeLine {
     let row: Row = table.newViewRows[index]
     let style: Style = (row.status == .sent ? Style(.viewChange, .bold) : .label).markedAsChanged(
@@ -149,17 +169,17 @@ extension ViewChangeGrid {
     let visibleDeliveries: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
       columns.recipientColumns.compactMap { row.deliveries[$0.column] }
     }
-    let deliveryEntries: [String] = visibleDeliveries.filter {
+    let deliveryEntries: [[Span]] = visibleDeliveries.filter {
       !columns.showsDeliveryStatusAsText && $0.record.status != .own && $0.record.status != .unsent
     }.map {
-      "\(drawing.symbol(of: $0)) \(captions.statusLabel(for: $0))"
+      [Span("\(drawing.symbol(of: $0)) \(captions.statusLabel(for: $0))", .muted)]
     }.uniqued()
-    let logEntries: [String] = drawing.logLegend(
-      columns.sequenceColumns.map(\.n), in: table, style: columns.entryStyle)
-    var legendEntries: [String] = logEntries.prefix(1) + deliveryEntries + logEntries.dropFirst()
-    while legendEntries.count > 1, legendEntries.joined(separator: "   ").columns > width {
-      legendEntries.removeLast()
+    let logEntries: [[Span]] = cells.legend(for: columns.sequenceColumns.map(\.n))
+    let entries: [[Span]] = logEntries.prefix(1) + deliveryEntries + logEntries.dropFirst()
+    guard !entries.isEmpty else { return nil }
+    let lines: [[Span]] = (1...entries.count).reversed().map {
+      Array(entries.prefix($0).joined(separator: ["   "]))
     }
-    return legendEntries.isEmpty ? nil : [Span(legendEntries.joined(separator: "   "), .muted)]
+    return firstFitting(width, lines)
   }
 }

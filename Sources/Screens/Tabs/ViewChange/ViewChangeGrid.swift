@@ -19,8 +19,8 @@ struct ViewChangeGrid {
   let captions: ViewChangeCaptions
   let selectedItem: ViewChangeItem?
   let width: Int
-  private let hasExecutionMarks: Bool
   let columns: ViewChangeColumns
+  let cells: ViewChangeCells
   /// Whether some backups have no column, so that the copies of the NEW-VIEW are listed below it.
   let omitsRecipients: Bool
 
@@ -32,24 +32,15 @@ struct ViewChangeGrid {
     (self.drawing, self.table, self.captions, self.selectedItem, self.width) = (
       drawing, table, captions, selectedItem, width
     )
-
-    hasExecutionMarks =
-      table.requestFates == nil
-      && table.viewChangeRows.contains { row in
-        table.sequences.contains { !drawing.executionMark($0, in: row).isEmpty }
-      }
-
     omitsRecipients = recipients.count < table.deliveryColumns.count
     func entryWidth(_ style: EntryStyle) -> Int {
       let headingWidth: Int =
         table.sequences.last.map {
           style == .narrowSymbols ? "\($0.number)".columns : $0.label.columns
         } ?? 0
-      let leastWidth: Int = table.requestFates == nil ? 0 : Self.leastWidthOfOldEntry(style)
-      return table.rows.reduce(max(headingWidth, leastWidth)) { width, row in
-        table.sequences.reduce(width) {
-          max($0, drawing.cell($1, of: row, in: table, style: style).columns)
-        }
+      let cells: ViewChangeCells = ViewChangeCells(table, style: style, drawing.scene)
+      return table.rows.reduce(max(headingWidth, cells.width)) { width, row in
+        table.sequences.reduce(width) { max($0, cells.entry($1, of: row).columns) }
       }
     }
     let labelWidths: [Int] = table.viewChangeRows.map {
@@ -77,15 +68,7 @@ struct ViewChangeGrid {
     columns = ViewChangeColumns(
       table, recipients: recipients, preferredWidths, width: width, sequence: sequenceToShow,
       column: selectedColumn)
-  }
-
-  /// An entry of an old log keeps its place when its phase changes or brackets appear around it.
-  private static func leastWidthOfOldEntry(_ style: EntryStyle) -> Int {
-    switch style {
-    case .words: " B pre-prepared".columns
-    case .shortWords: "<B committed>".columns
-    case .symbols, .narrowSymbols: "<B#>".columns
-    }
+    cells = ViewChangeCells(table, style: columns.entryStyle, drawing.scene)
   }
 
   private var headingStyle: Style { Style(.label, .bold) }
@@ -119,14 +102,8 @@ struct ViewChangeGrid {
     let hiddenCountSuffixes: [String] =
       columns.hiddenSequenceCount == 0
       ? [""] : [", \(columns.hiddenSequenceCount) more", " +\(columns.hiddenSequenceCount)"]
-    let plainTitles: [String] = captions.sequenceColumnsHeading(
-      namesSequences: !columns.usesLongLabels)
-    let markKey: String = ", \(Screens.text(scene.glyphs.done)) executed"
-    let titles: [String] =
-      (plainTitles.prefix(hasExecutionMarks ? 1 : 0).map { $0 + markKey } + plainTitles).flatMap {
-        title in
-        hiddenCountSuffixes.map { title + $0 }
-      }
+    let titles: [String] = captions.sequenceColumnsHeading(namesSequences: !columns.usesLongLabels)
+      .flatMap { title in hiddenCountSuffixes.map { title + $0 } }
     lines[0].segments.append(
       TextSegment(
         columns: sequenceColumnsRange,
@@ -153,14 +130,10 @@ struct ViewChangeGrid {
           spans: [Span(firstFitting(headingRange.count, titles + [""]), headingStyle)]))
     }
     lines[1].segments += columns.sequenceColumns.map { n, span in
-      TextSegment(
-        columns: span,
-        spans: (columns.usesLongLabels || "\(n.number)".count >= span.count
-          ? [] : drawing.indent(in: table)) + [
-            Span(columns.usesLongLabels ? n.label : "\(n.number)", headingStyle)
-          ],
-        target: clickTarget(.sequence(n)),
-        isSelected: selectedItem == .sequence(n))
+      let heading: Span = heading(of: n)
+      return TextSegment(
+        columns: span, spans: heading.columns < span.count ? [" ", heading] : [heading],
+        target: clickTarget(.sequence(n)), isSelected: selectedItem == .sequence(n))
     }
     lines[1].segments += columns.recipientColumns.map { column, span in
       let id: ReplicaID = column.recipient
@@ -175,6 +148,15 @@ struct ViewChangeGrid {
         spans: [Span(name, id == table.primary ? Style(.leader, .bold) : headingStyle)])
     }
     return lines
+  }
+
+  private func heading(of n: SequenceNumber) -> Span {
+    let label: String = columns.usesLongLabels ? n.label : "\(n.number)"
+    guard table.requestFates?.oldLogs[n]?.disagreement != nil else {
+      return Span(label, headingStyle)
+    }
+    let marked: String = label + Screens.text(scene.glyphs.notEqualSign)
+    return Span(firstFitting(cells.width, [marked, label]), Style(.alert))
   }
 
   func clickTarget(_ item: ViewChangeItem) -> ClickTarget {
@@ -248,15 +230,10 @@ struct ViewChangeGrid {
   }
 
   private func sequenceCells(of row: Row) -> [TextSegment] {
-    let empty: [Span] =
-      row.hasEntries || table.requestFates != nil
-      ? drawing.indent(in: table) + [Span(Screens.text(scene.glyphs.empty), .muted)] : []
-    return columns.sequenceColumns.map { n, span in
-      var spans: [Span] = drawing.cell(n, of: row, in: table, style: columns.entryStyle)
-      if spans.isEmpty { spans = empty }
-      if row.isUnusedByPrimary || row.status == .crashed { spans = [Span(spans.text, .muted)] }
-      return TextSegment(
-        columns: span, spans: spans.highlighted(if: isHighlighted(.sequence(n), in: row)),
+    columns.sequenceColumns.map { n, span in
+      TextSegment(
+        columns: span,
+        spans: cells.entry(n, of: row, isPointedAt: isHighlighted(.sequence(n), in: row)),
         target: clickTarget(.sequence(n)))
     }
   }

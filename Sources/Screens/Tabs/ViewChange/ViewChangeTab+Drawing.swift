@@ -23,7 +23,9 @@ struct ViewChangeDrawing: Drawing {
 
   func parts(_ region: Region) -> [ScreenPart] {
     let table: ViewChangeTable = tab.table(in: scene)
-    let (panel, tableRegion): (Region, Region) = region.split(
+    let (diagramRegion, upperRegion): (Region, Region) = region.split(
+      bottom: diagramRowCount(below: table, in: region))
+    let (panel, tableRegion): (Region, Region) = upperRegion.split(
       left: display.isBigMode && region.columns >= 76
         ? scene.viewPanelWidths(table.view)[0] : 0)
     let segments: [(segment: ViewChangeLine.TextSegment, region: Region)] = visibleTextSegments(
@@ -45,6 +47,7 @@ struct ViewChangeDrawing: Drawing {
       }
     }
     return (panel.isEmpty ? [] : [scene.viewPanel(table.view, panel)]) + [tablePart]
+      + diagramParts(of: table, in: diagramRegion)
   }
 
   private func visibleTextSegments(_ table: ViewChangeTable, in region: Region) -> [(
@@ -105,6 +108,7 @@ struct ViewChangeDrawing: Drawing {
     newViewLines += table.newViewRows.indices.prefix(3).dropFirst().flatMap {
       reserveRows([grid.newViewLine(at: $0)])
     }
+    let grounds: [ViewChangeLine] = reserveRows([grid.groundsLine].compactMap(\.self))
     let legend: [ViewChangeLine] = reserveRows(text: grid.legend)
     let selectedSequence: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
     let notes: NoteLayout = noteLayout(
@@ -133,7 +137,7 @@ struct ViewChangeDrawing: Drawing {
     let body: [ViewChangeLine] =
       heading + replicaLines + [
         grid.separator(remark: remarks.filter { !$0.isEmpty }.joined(separator: " "))
-      ] + newViewLines + footer
+      ] + grounds + newViewLines + footer
       + legend + nonMember
     return [title, stageLines, gapAbove, body, gapBelow, notes.lines].flatMap(\.self)
   }

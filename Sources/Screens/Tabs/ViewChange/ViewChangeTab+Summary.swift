@@ -48,7 +48,7 @@ extension ViewChangeTab {
       ],
       grids: [
         summaryGrid(
-          senders + newViews,
+          senders + [grid.groundsLine].compactMap(\.self) + newViews,
           [columns.checkpointColumnRange, grid.sequenceColumnsRange]
             + columns.sequenceColumns.map(\.span)),
         summaryGrid(deliveryLines, columns.recipientColumns.map(\.span)),

@@ -59,8 +59,8 @@ import Testing
     for _ in 0..<60 {
       driver.press(.right)
       let world = driver.model.world
-      let screen = driver.render(160, 45)
-      let screenText = screen.text
+      let screenText = driver.render(160, 45).text
+      let grid = ParsedLogGrid(driver.model, Size(columns: 160, rows: 45))
       for replica in world.replicas {
         let n = SequenceNumber(1)
         let slot = replica.log[n]
@@ -68,20 +68,19 @@ import Testing
         let phase = slot?.phase(in: world.settings) ?? .empty
         let phaseName = isExecuted ? "executed" : phase == .empty ? "no proposal" : phase.name
         phasesSeen.insert(phaseName)
-        let paneLines = screen.lines(of: try #require(driver.pane(of: replica.id, 160, 45)))
+        let cell = try #require(grid.rows[replica.id.index][1])
         #expect(
-          paneLines.contains { $0.contains(" \(phaseName) ") },
+          cell.details[0] == (phase == .empty && !isExecuted ? "" : phaseName),
           "\(replica.id): \(phaseName)\n\(screenText)")
         if phaseName == "pre-prepared" {
           let voteCount = slot?.matchingPrepareCount(in: world.settings) ?? 0
-          #expect(paneLines.contains { $0.contains("prepares " + ["○○", "●○"][voteCount]) })
+          #expect(cell.details[1] == "prepares " + ["○○", "●○"][voteCount])
         }
         if phaseName == "prepared" {
           let voteCount = slot?.matchingCommitCount() ?? 0
-          #expect(
-            paneLines.contains { $0.contains("commits " + ["○○○", "●○○", "●●○"][voteCount]) })
+          #expect(cell.details[1] == "commits " + ["○○○", "●○○", "●●○"][voteCount])
+          #expect(cell.styles.count >= 12 && cell.styles.allSatisfy { $0.role == .preparedCell })
         }
-        #expect(paneLines.joined().contains("█"))
       }
     }
     #expect(phasesSeen.isSuperset(of: ["no proposal", "pre-prepared", "prepared", "executed"]))
@@ -90,14 +89,9 @@ import Testing
   @Test func `big mode (for projectors) shows a crash and a view change`() throws {
     var driver = try ScreenshotState.changing.driver()
     driver.press(.character("+"))
-    let crashedPaneLines = driver.render(83, 22).lines(
-      of: try #require(driver.pane(of: ReplicaID(0), 83, 22)))
-    #expect(
-      crashedPaneLines.contains { $0.contains("CRASHED") }
-        && crashedPaneLines.joined().contains("█"))
-    let viewChangePaneLines = driver.render(83, 22).lines(
-      of: try #require(driver.pane(of: ReplicaID(1), 83, 22)))
-    #expect(viewChangePaneLines.contains { $0.contains("view-changes ●○○") })
+    let rows = driver.logGrid.rows
+    #expect(rows[0].words.contains("CRASHED"))
+    #expect(rows[1].label == "R1 view 0►1" && rows[1].words.contains("view-changes ●○○"))
     #expect(driver.model.world.replicas[1].viewChanges.count { $0.view == View(1) } == 1)
   }
 
@@ -114,8 +108,7 @@ import Testing
       for (columns, rows) in Self.sizes {
         driver.resize(columns, rows)
         let name = "\(driver.model.replica)"
-        let line =
-          driver.lines(of: name).first ?? driver.logGrid.rows[driver.model.replica.index].line
+        let line = driver.logGrid.rows[driver.model.replica.index].line
         #expect(line.contains(name + " "), "\(columns)x\(rows)")
       }
       driver.press(.tab)
@@ -151,12 +144,12 @@ import Testing
     }
   }
 
-  @Test func `a click selects a replica's pane in big mode (for projectors)`() throws {
+  @Test func `a click selects a replica's row in big mode (for projectors)`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("+"))
     _ = driver.model.update(.resize(Size(columns: 83, rows: 22)))
-    let pane = try #require(driver.pane(of: ReplicaID(2), 83, 22))
-    let position = Position(x: pane.x + 3, y: pane.y + 3)
+    let position = Position(
+      x: 3, y: ParsedLogGrid(driver.model, Size(columns: 83, rows: 22)).rows[2].y + 1)
     _ = driver.model.update(.mouse(MouseEvent(.left, at: position)))
     #expect(driver.model.replica == ReplicaID(2))
   }

@@ -13,10 +13,11 @@ import Testing
     driver.pressKeys("3 c n n n n n n n n n n n n")
     driver.command("run 10s")
     driver.pressKeys("r right")
-    #expect(driver.logGrid[10] == ["░", "░", "░", "□"])
-    #expect(driver.logGrid[13] == ["M✓", "M✓", "M✓", ""])
+    #expect(driver.logGrid.rows.map { $0[10]?.text.last } == ["▼", "▼", "▼", "□"])
+    #expect(driver.logGrid[13].prefix(3) == ["M✓", "M✓", "M✓"])
+    #expect(driver.logGrid.rows[3].words.hasSuffix("□] h=0 H=10 13 behind"))
     driver.pressKeys("+")
-    #expect(driver.words(of: "number").hasPrefix("seq 11 "))
+    #expect(driver.logGrid[13].prefix(3) == ["M✓", "M✓", "M✓"])
   }
 
   @Test func `log entries are not shown as discarded until the replica's checkpoint is stable`()
@@ -24,7 +25,7 @@ import Testing
   {
     let driver = try ScreenDriver(
       "K=2 L=4", "cut CHECKPOINT *>R0", "run 1s", "request bob append x b", "run 1s")
-    #expect(driver.logGrid[2] == ["B✓", "░", "░", "░"])
+    #expect(driver.logGrid[2] == ["B✓", "─", "─", "─"])
   }
 
   @Test
@@ -33,7 +34,7 @@ import Testing
   {
     let driver = try ScreenDriver("K=1 L=2", "cut COMMIT *>R3", "cut CHECKPOINT *>R3", "run 900ms")
       .withCards
-    #expect(driver.logGrid[1] == ["░", "░", "░", "A◢"])
+    #expect(driver.logGrid[1] == ["─", "─", "─", "A="])
     #expect(driver.words(of: "R3").contains("1 A prepared"))
   }
 }

@@ -23,13 +23,17 @@ import Testing
     #expect(!driver.words(of: "R3").contains("in view"))
   }
 
-  @Test(arguments: [("+", "A pre-prep. v1"), ("N", "A pre-prep. v1"), ("1 z", "A pre-prepared v1")])
+  @Test(arguments: [("N", "A pre-prep. v1"), ("1 z", "A pre-prepared v1")])
   func `a request that was pre-prepared in an earlier view is labelled with that view, as in v1`(
     _ keys: String, _ label: String
   ) throws {
     var driver = try driver()
     driver.pressKeys(keys)
     driver.expect(label)
+  }
+
+  @Test func `the logs mark a phase that was reached in an earlier view`() throws {
+    #expect(try driver().logGrid[1].dropFirst() == ["A−*", "A−*", "A−"])
   }
 
   @Test func `plain-text output shows the view number for a phase reached in an earlier view`()

@@ -45,7 +45,7 @@ import Testing
       }
     }
     #expect(mismatchCount > 0)
-    #expect(driver.render(200, 45).text.contains("now holds "))
+    #expect(driver.withCards.render(200, 45).text.contains("now holds "))
     driver.press(.character("Q"), .character("2"), .up)
     #expect(
       driver.render(160, 45).text.contains(

@@ -12,13 +12,12 @@ import Testing
     _ replicaCount: Int
   ) throws {
     var driver = try ScreenDriver("n=\(replicaCount)", "run until pre-prepared 1 at all correct")
-      .withCards
     for (columns, rows) in [(60, 18), (80, 24), (120, 36), (200, 60)] {
       driver.resize(columns, rows)
-      #expect(driver.logGrid[1].count { $0 == "A▂" || $0 == "A◢" } == replicaCount)
+      #expect(driver.logGrid[1].count { $0 == "A−" || $0 == "A=" } == replicaCount)
       // The smallest screen has room only for the logs of a large cluster.
       for id in driver.model.world.machines where rows > 18 || replicaCount < 12 {
-        let paneText = driver.words(of: "\(id)")
+        let paneText = driver.withCards.words(of: "\(id)")
         #expect(
           paneText.contains("\(id) ") && paneText.contains("prepared") && !paneText.contains("…"),
           "\(columns): \(paneText)")
@@ -63,8 +62,7 @@ import Testing
   @Test func `a request has the same colour on every tab`() throws {
     var driver = try ScreenDriver("", "run 1s", "request bob append x b", "run until R1 prepared 2")
       .withCards
-    for tab in "CNDLQMBV" {
-      if tab == "V" { driver.command("fire R1 view-change") }
+    for tab in "CNDLQMB" {
       driver.press(.character(tab))
       let colouredCells = driver.render(100, 30).cells.filter {
         [.requestA, .requestB, .requestC, .requestD].contains($0.style.role)
@@ -80,26 +78,21 @@ import Testing
   {
     var driver = try ScreenDriver(
       "K=2 L=4 W=4 seed=3", "equivocate R0 alice/1>R1,R2 bob/1>R3", "request bob append x b",
-      "run 570ms"
-    ).withCards
+      "run 570ms")
     driver.type("+")
     for (columns, rows) in BigModeTests.sizes {
       driver.resize(columns, rows)
-      #expect(
-        driver.logGrid.heading.contains("1≠")
-          && driver.logGrid[1].dropFirst() == ["A◢", "A◢", "B▂"])
+      let grid = driver.logGrid
+      #expect(grid.heading.contains(#/1≠|1 CONFLICT/#), "\(driver.render(columns, rows).text)")
+      #expect(grid[1].dropFirst() == ["A=", "A=", "B−"])
       guard rows >= 24 else { continue }
-      #expect(driver.words(of: "number").hasPrefix("seq 1 CONFLICT"))
-      #expect(
-        driver.words(of: "R1").contains("A prepared")
-          && driver.words(of: "R3").contains("B pre-prepared"))
-      // The smallest replica panes show the running timer in place of the watermarks.
-      #expect(driver.words(of: "R1").contains(#/■·* 1.7s/#))
-      #expect(driver.words(of: "R0").contains(#/0-4|h=0 H=4/#))
+      #expect(grid.rows[1][1]?.details.contains("prepared") == true)
+      #expect(grid.rows[3][1]?.details.contains("pre-prepared") == true)
+      #expect(grid.rows[1].words.contains(#/■·* 1.7s/#) && grid.rows[0].words.contains("H=4"))
     }
   }
 
-  @Test func `a large screen adds the diagram to the cards, and the network stays behind a key`()
+  @Test func `a large screen keeps the network behind a key, and gives the cards more rows`()
     throws
   {
     var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9").withCards
@@ -120,9 +113,8 @@ import Testing
     #expect(
       driver.lines(of: "network").isEmpty && driver.words(of: "diagram").contains("pre-prepare"))
     driver.resize(200, 60)
-    #expect(
-      driver.lines(of: "network").isEmpty && !driver.lines(of: "diagram").isEmpty
-        && driver.lines(of: "R1").count > height)
+    #expect(driver.lines(of: "network").isEmpty && !driver.lines(of: "diagram").isEmpty)
+    #expect(driver.withCards.lines(of: "R1").count > height)
   }
 
   @Test func `the Compare tab shows the replicas, message diagram and violations of each protocol`()

@@ -49,7 +49,7 @@ import Testing
   @Test func `a replica's log marks a PREPARE that does not match the accepted PRE-PREPARE`()
     throws
   {
-    var driver = try ScreenDriver("")
+    var driver = try ScreenDriver("").withCards
     driver.resize(120, 36)
     driver.pressKeys("e")
     driver.press(.right, times: 9)

@@ -19,12 +19,10 @@ struct DrawnDiagram {
     let (drawing, cluster) = (DiagramDrawing(scene: scene), ClusterDrawing(scene: scene))
     let region = BodyLayout(scene).tabContent
     let areas = cluster.clusterLayout(region)
-    let hasLanes = !areas.lanesRegion.isEmpty
     let (diagram, layout) =
       scene.tab == .diagram
       ? drawing.fittedDiagram(in: region)
-      : cluster.fittedDiagram(
-        in: hasLanes ? areas.lanesRegion : areas.diagramsRegion, replacesCards: hasLanes)
+      : cluster.fittedDiagram(in: areas.diagramRegion, replacesCards: areas.replicasRegion.isEmpty)
     self.diagram = diagram
     segments = diagram.arrows.reduce(into: [:]) {
       $0[$1.id] = drawing.segment(of: $1, diagram, layout)

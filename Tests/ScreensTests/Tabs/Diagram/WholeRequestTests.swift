@@ -92,9 +92,9 @@ import Testing
   @Test func `at 80x24 a label has a name and a phase, and a click selects it`() throws {
     var driver = try ScreenDriver("")
     driver.type("cZZZZZ")
-    #expect(driver.words(of: "R2") == "R2 pre-prepared")
+    #expect(driver.words(of: "R2") == "R2 A pre-prep.")
     try expectGolden(driver.render(80, 24), "rounds-crash-80x24")
-    try driver.click(on: "R3   pre-prepared")
+    try driver.click(on: "R3   A pre-prep.")
     #expect(driver.model.selection == .replica(ReplicaID(3)))
     try driver.click(on: "•")
     #expect(driver.model.cursor.focus == .messages)
@@ -106,12 +106,10 @@ import Testing
     try expectGolden(driver.render(80, 24), "rounds-crash-80x24-ascii")
   }
 
-  @Test func `a large screen has both, and a large cluster keeps its table`() throws {
-    var driver = try ScreenDriver("")
+  @Test func `a large cluster has the diagram only on a large screen`() throws {
+    var driver = try ScreenDriver("n=7")
+    #expect(driver.lines(of: "diagram").isEmpty)
     driver.resize(120, 36)
-    driver.expect("┌ R2 backup", "pre-prepare prepare commit")
-    driver.type("/")
-    #expect(driver.lines(of: "diagram").isEmpty && !driver.lines(of: "network").isEmpty)
-    #expect(try ScreenDriver("n=7").lines(of: "diagram").isEmpty)
+    driver.expect("pre-prepare prepare commit")
   }
 }

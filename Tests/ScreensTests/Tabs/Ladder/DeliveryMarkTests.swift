@@ -67,7 +67,7 @@ import Testing
             ? slot?.matchingPrepareCount(in: worldBefore.settings) ?? 0
               >= worldBefore.settings.voteThresholds.prepares
             : slot?.matchingCommitCount() ?? 0 >= worldBefore.settings.voteThresholds.quorum
-          #expect(symbolInLog == (hadQuorum ? "≡" : "✓"), "#\(id) at step \(step)")
+          #expect(symbolInLog == (hadQuorum ? "+" : "✓"), "#\(id) at step \(step)")
         }
         let events = driver.model.history.traceEvents(in: 1...step).joined()
         let table = QuorumTable(n, in: driver.model.world, strays: Array(events))
@@ -80,7 +80,7 @@ import Testing
       }
     }
     #expect(symbolsSeen.contains("✓"))
-    if index == 0 { #expect(symbolsSeen.contains("≡")) }
+    if index == 0 { #expect(symbolsSeen.contains("+")) }
   }
 
   @Test

@@ -105,12 +105,12 @@ import Testing
 
   private static func glyph(_ voteStatus: VoteStatus) -> String {
     switch voteStatus.state {
-    case .counts: voteStatus.arrivedAfterQuorum ? "≡" : "✓"
+    case .counts: voteStatus.arrivedAfterQuorum ? "+" : "✓"
     case .otherDigest, .early, .later, .withoutRequests: "○"
     case .copy(.onItsWay): "►"
     case .copy(.held): "■"
     case .copy(.lost(let loss)): loss == .withheld ? "◇" : "⊘"
-    case .copy(.judged(let result)): result.verdict == .refused ? "✗" : "≡"
+    case .copy(.judged(let result)): result.verdict == .refused ? "✗" : "+"
     case .copy(.unsent), .copy(.own), .copy(.gone), .copy(.unknown): "?"
     case .absent: "·"
     case .discarded, .unexpected: ""

@@ -39,7 +39,7 @@ import Testing
     driver.press(.right)
     #expect(driver.model.history.step == step + 1)
     driver.press(.left, .character("C"))
-    #expect(driver.model.history.step == step && driver.shows("R0 ★ ["))
+    #expect(driver.model.history.step == step && driver.shows("R0 ★ v0"))
   }
 
   @Test func `the Enter key disables the selected rule and enables it again`() throws {

@@ -46,7 +46,7 @@ import Testing
     ),
     (
       "", "advance R2 executed 1; misbehave R3 invent-proofs",
-      "(1): R3 made the signatures of R0, R1 and R2 in the certificate", "because it needs"
+      "R3 made the signatures of R0, R1 and R2 in the certificate", "because it needs"
     ),
     ("auth=macs", "advance R2 executed 1; misbehave R3 invent-prepared", "A keeps seq 1", "choice"),
   ])

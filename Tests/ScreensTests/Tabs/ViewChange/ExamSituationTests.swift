@@ -18,7 +18,7 @@ import Testing
       (
         #"\ 2 g g % g down g"#,
         [
-          "R2 not in V ‹A prepared›",
+          "R2 not used ‹A prepared›",
           "A is left out: R2 prepared it, but R1 uses no VIEW-CHANGE from R2.",
           "R1 proposes it again at seq 1.",
         ]
@@ -34,7 +34,7 @@ import Testing
       (
         threeRequests + " % g g",
         [
-          "R2 timed out ‹A executed› B pre-prepared ‹C prepared›", "NEW-VIEW (O) A null C",
+          "R2 timed out ‹A executed› B pre-prepared ‹C prepared›", "NEW-VIEW A null request C",
           "A keeps seq 1.", "B loses seq 2.", "C keeps seq 3.",
         ]
       ),
@@ -121,7 +121,7 @@ import Testing
   @Test func `a report from an earlier view stands beside the log's entry`() throws {
     var driver = try ScreenDriver("")
     driver.pressKeys(#"\ G G % g g %"#)
-    driver.expect("R0 timed out ‹A prepared›v0", "R1 timed out A pre-prepared ‹A›v0")
+    driver.expect("R0 timed out ‹A prepared›v0", "R1 timed out A pre-prepared‹A›v0")
   }
 
   @Test func `after an equivocation, each request has one line and its letter in the diagram`()
@@ -129,7 +129,7 @@ import Testing
   {
     var driver = try ScreenDriver("")
     driver.pressKeys("e Z Z Z Z Z Z Z")
-    #expect(driver.text.contains(#/R3 +pre-prepared.*B.*T.*A.*B/#), "\(driver.text)")
+    #expect(driver.text.contains(#/R3 +A pre-prep\..*B.*T.*A.*B/#), "\(driver.text)")
     driver.type("O")
     driver.expectWholeOutcome([
       "B loses seq 1 to A: no VIEW-CHANGE that R1 uses reports B. R1 proposes it again at seq 2. A keeps seq 1"

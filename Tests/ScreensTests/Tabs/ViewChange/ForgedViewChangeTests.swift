@@ -15,18 +15,18 @@ import Testing
     return driver
   }
 
-  @Test func `a forged and a genuine VIEW-CHANGE from the same replica get separate rows`()
+  @Test func `a forged VIEW-CHANGE has a row, and the genuine one that it replaces has none`()
     throws
   {
-    try driver(atLessonStop: 4).expect(
-      "R0 ◆ (1) forged A executed ‹made-up› rejected rejected rejected",
-      "R0 ◆ (2) not in V ‹A executed›")
+    let driver = try driver(atLessonStop: 4)
+    driver.expect("R0 ◆ forged A executed ‹made-up› rejected rejected rejected")
+    #expect(driver.lines(of: "page").count { $0.hasPrefix(" R0") } == 1)
   }
 
   @Test func `a VIEW-CHANGE from which a certificate was removed is labelled "altered"`() throws {
     var driver = try driver(atLessonStop: 9)
     driver.type("0")
-    driver.expect(
-      "R0 ◆ (1) forged 5", "R0 ◆ (2) altered 0", "R0 ◆ (3) not in V 0 ‹A executed›v1")
+    driver.expect("R0 ◆ (1) forged 5", "R0 ◆ (2) altered 0")
+    #expect(!driver.shows("(3)"))
   }
 }

@@ -80,9 +80,9 @@ import Testing
     let problem = driver.model.playLesson(to: 11)
     try #require(problem == nil)
     let text = driver.render(80, 24).text
-    #expect(text.containsWords("R3 ◆ forged A✓‹D›") && !text.containsWords("R3 ◆ ("), "\(text)")
+    #expect(text.containsWords("R3 ◆ forged A ✓‹D›") && !text.containsWords("R3 ◆ ("), "\(text)")
     #expect(
-      text.containsWords("NEW-VIEW (O) A B null D"), "\(text)")
+      text.containsWords("NEW-VIEW A B null D"), "\(text)")
   }
 
   @Test func `if two requests are reported as prepared, the tab explains which one is re-proposed`()
@@ -108,7 +108,7 @@ import Testing
     for (columns, rows) in [(80, 24), (120, 36)] {
       let text = driver.render(columns, rows).text
       #expect(
-        text.containsWords("NEW-VIEW (O) null B") && text.containsWords("A loses seq 1"),
+        text.containsWords("NEW-VIEW null request B") && text.containsWords("A loses seq 1"),
         "\(text)")
       #expect(text.containsWords("R2 timed out A pre-prepared(Q) ‹B committed›"), "\(text)")
     }

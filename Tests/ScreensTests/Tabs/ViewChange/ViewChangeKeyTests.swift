@@ -110,7 +110,7 @@ extension ViewChangeTabTests {
           for rows in [18, 24, 33, 100] {
             driver.resize(columns, rows)
             let text = driver.render(columns, rows).text
-            #expect(text.contains("NEW-VIEW (O)"), "n = \(replicaCount), \(columns)x\(rows)")
+            #expect(text.contains("NEW-VIEW"), "n = \(replicaCount), \(columns)x\(rows)")
             #expect(
               text.contains(#/At [\d.]+ s: |Time passes/#),
               "n = \(replicaCount), \(columns)x\(rows)")

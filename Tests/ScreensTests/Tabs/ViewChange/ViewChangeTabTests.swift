@@ -154,6 +154,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("")
+    driver.resize(100, 28)
     driver.pressKeys("+ 2 f")
     #expect(
       driver.scene.world.clusterView.view == View(0) && driver.words(of: "view").hasPrefix("view"))
@@ -161,7 +162,7 @@ import Testing
     #expect(
       driver.scene.world.clusterView.view == View(1)
         && driver.words(of: "view").hasPrefix("to view"))
-    driver.expect("new view ●○○")
+    driver.expect("view-changes ●○○")
   }
 
   static func driverInState(_ name: String) throws -> ScreenDriver {
@@ -316,7 +317,7 @@ import Testing
       let world = driver.model.world
       let lines = driver.render(160, 45).text.split(separator: "\n").map(String.init)
       for replica in world.replicas where !replica.isActive && !world.isCrashed(replica.id) {
-        let headingRow = try #require(lines.first { $0.contains("from (V)") })
+        let headingRow = try #require(lines.first { $0.hasPrefix(" from ") })
         let column = headingRow.distance(
           from: headingRow.startIndex,
           to: try #require(headingRow.range(of: "to \(replica.id)")).lowerBound)

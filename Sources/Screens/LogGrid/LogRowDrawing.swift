@@ -1,0 +1,276 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Draws one replica's log along the axis: its cells, checkpoints, watermarks and note.
+struct LogRowDrawing: Drawing {
+  let scene: Scene
+  let log: ReplicaLog
+  private let axis: LogAxis
+  /// The contents of each column of the axis; nil for a fold.
+  private let contents: [LogGrid.Column?]
+  private let cells: LogCellDrawing
+  private let folds: [LogFold?]
+
+  init(_ log: ReplicaLog, on axis: LogAxis, contents: [LogGrid.Column?], cells: LogCellDrawing) {
+    self.log = log
+    self.axis = axis
+    self.contents = contents
+    self.cells = cells
+    scene = cells.scene
+    folds = axis.columns.map { $0.isFolded ? LogFold($0, of: log, cells.scene) : nil }
+  }
+
+  private var isTall: Bool { cells.height > 1 }
+  private var low: SequenceNumber? { log.watermarks?.lowerBound }
+
+  /// Draws everything but the note; `region` starts where the axis does.
+  func draw(_ buffer: inout CellBuffer, _ region: Region) {
+    func put(_ spans: [Span], x: Int, line: Int) {
+      guard x >= 0, line < region.rows else { return }
+      buffer.put(spans, at: region.origin.moved(right: x, down: line), maxWidth: region.columns - x)
+    }
+    // A crowded cell may cover the rail of its conflict, but no bracket.
+    for (index, column) in axis.columns.enumerated() {
+      for line in 0..<cells.height where hasRails(at: index) {
+        put([rail], x: column.x - 1, line: line)
+        put([rail], x: column.endX, line: line)
+      }
+    }
+    for (index, column) in axis.columns.enumerated() {
+      for (line, spans) in lines(at: index).enumerated() { put(spans, x: column.x, line: line) }
+      if let mark = checkpointInGap(after: index) {
+        put([mark], x: column.endX, line: cells.nameLineIndex)
+      }
+    }
+    guard let brackets = bracketPositions else { return }
+    for line in 0..<cells.height {
+      put([bracket(isLow: true, line: line)], x: brackets.low, line: line)
+      put([bracket(isLow: false, line: line)], x: brackets.high, line: line)
+    }
+    guard isTall, let watermarks = log.watermarks else {
+      return put([watermarksLabel], x: contentEndX + 1, line: 0)
+    }
+    let lowLabel: Span = highlightedAsWatermark("h=\(watermarks.lowerBound.number)")
+    let highLabel: Span = highlightedAsWatermark("H=\(watermarks.upperBound.number)")
+    let lastLine: Int = cells.height - 1
+    if brackets.low > lowLabel.columns {
+      put([lowLabel], x: brackets.low - lowLabel.columns, line: lastLine)
+      put([highLabel], x: contentEndX, line: lastLine)
+    } else {
+      // A window at the very start of a fold leaves no room before it.
+      put([lowLabel, " ", highLabel], x: contentEndX, line: lastLine)
+    }
+  }
+
+  // MARK: Cells
+
+  /// Returns the lines of the column at `index`, without the brackets.
+  func lines(at index: Int) -> [[Span]] {
+    let column: LogAxis.Column = axis.columns[index]
+    if let fold = folds[index] { return lines(of: fold, in: column) }
+    guard let content = contents[index] else { return [] }
+    let n: SequenceNumber = column.sequences.upperBound
+    let cell: LogCell = content.cells[log.id.index]
+    let marker: LogCellDrawing.Marker? = marker(of: cell, at: n)
+    let above: [[Span]] = Array(repeating: [], count: cells.nameLineIndex)
+    if cell.state == .aboveHighWatermark {
+      guard let marker else { return [] }
+      return above + [[Span(">H", LogCellDrawing.style(of: marker, on: .plain))]]
+    }
+    if isDiscarded(cell, at: n) {
+      return above + [line(width: column.width, upTo: n, state: cell.state, marker: marker)]
+    }
+    return cells.lines(
+      of: cell, disagreement: content.disagreement, marker: marker, votes: votes(for: cell, at: n))
+  }
+
+  private func lines(of fold: LogFold, in column: LogAxis.Column) -> [[Span]] {
+    (0..<cells.height).map { index in
+      guard index == cells.nameLineIndex else {
+        return [Span.blank(fold.stripX)] + fold.strip(hasMarks: false)
+      }
+      guard let low, fold.lineWidth > 0 else { return fold.strip(hasMarks: true) }
+      let n: SequenceNumber = min(low, column.sequences.upperBound)
+      let state: LogCell.State = scene.logGrid.stretches(of: log, in: n...n)[0].lastCell.state
+      return line(width: fold.lineWidth, upTo: n, state: state, marker: nil)
+        + [Span.blank(fold.stripX - fold.lineWidth)] + fold.strip(hasMarks: true)
+    }
+  }
+
+  private func isDiscarded(_ cell: LogCell, at n: SequenceNumber) -> Bool {
+    cell.digest == nil && n <= low ?? .zero
+  }
+
+  /// Returns the thin line for discarded entries up to `n`, continued into the gap after it.
+  ///
+  /// It carries the mark of a state that the replica has fetched, or still lacks.
+  private func line(
+    width: Int, upTo n: SequenceNumber, state: LogCell.State, marker: LogCellDrawing.Marker?
+  ) -> [Span] {
+    var ending: [Span] = []
+    if state != .checkpointed, width > 1 {
+      ending.append(
+        Span(cells.mark(of: state), Style(state == .gap ? .notice : .maintenanceMessage)))
+    }
+    if n == low, n == log.stableCheckpoint { ending.append(checkpointMark(isStable: true)) }
+    let stroke: String = text(glyphs.log.checkpointed)
+    let style: Style = marker.map { LogCellDrawing.style(of: $0, on: .plain) } ?? Style(.frame)
+    let continuation: [Span] = n == low ? [] : [Span(stroke, Style(.frame))]
+    return [Span.repeating(stroke, width - ending.columns, style)] + ending + continuation
+  }
+
+  private func marker(of cell: LogCell, at n: SequenceNumber) -> LogCellDrawing.Marker? {
+    let highlights: LessonHighlights = scene.highlights
+    if !highlights.isEmpty {
+      let isWholeLogPointedAt: Bool = highlights.includes(.log, of: log.id) && cell.digest != nil
+      if highlights.includes(.sequence(n), of: log.id) || isWholeLogPointedAt { return .pointer }
+    }
+    return n == scene.cursor.sequence && log.id == scene.replica ? .selection : nil
+  }
+
+  /// Returns the votes for the entry's next phase or, once it is executed, for its checkpoint.
+  private func votes(for cell: LogCell, at n: SequenceNumber) -> String {
+    guard isTall, log.status != .crashed else { return "" }
+    if let votes = cell.votes { return scene.voteText(votes, width: cells.width) }
+    guard log.unstableCheckpoints.contains(n), let replica = world.pbftReplica(log.id),
+      let next = world.nextCheckpointTally(at: replica), next.sequence == n
+    else { return "" }
+    let mark: String = text(glyphs.log.unstableCheckpoint)
+    let count: String = scene.voteText(
+      VoteCount(.checkpoint, next.tally), width: min(cells.width, 5))
+    return firstFitting(cells.width, [mark + count, count])
+  }
+
+  /// Whether the column is framed as a conflict in this row.
+  private func hasRails(at index: Int) -> Bool {
+    guard let content = contents[index], content.disagreement != nil else { return false }
+    return content.cells[log.id.index].state != .aboveHighWatermark
+  }
+
+  private var rail: Span { .symbol(glyphs.heavyLines.vertical, .fault) }
+
+  // MARK: Checkpoints and watermarks
+
+  /// Returns a checkpoint's mark, unless it stands at the end of the thin line or inside a fold.
+  func checkpointInGap(after index: Int) -> Span? {
+    let n: SequenceNumber = axis.columns[index].sequences.upperBound
+    if n == log.stableCheckpoint, n != low { return checkpointMark(isStable: true) }
+    let isUnstable: Bool = log.unstableCheckpoints.contains(n) && !axis.columns[index].isFolded
+    return isUnstable ? checkpointMark(isStable: false) : nil
+  }
+
+  private func checkpointMark(isStable: Bool) -> Span {
+    scene.checkpointSymbol(isStable: isStable).highlighted(
+      if: scene.highlights.includes(.checkpoint, of: log.id))
+  }
+
+  /// The places of the brackets that enclose h < n ≤ H; nil in a protocol without watermarks.
+  var bracketPositions: (low: Int, high: Int)? {
+    guard let watermarks = log.watermarks else { return nil }
+    func x(after n: SequenceNumber, inFold: (LogFold) -> Int?) -> Int {
+      guard let index = axis.columns.firstIndex(where: { $0.sequences.contains(n) }) else {
+        return axis.columns[0].x - 1
+      }
+      let column: LogAxis.Column = axis.columns[index]
+      if let offset = folds[index].flatMap(inFold) { return column.x + offset }
+      return column.endX + (checkpointInGap(after: index) == nil ? 0 : 1)
+    }
+    return (
+      x(after: watermarks.lowerBound, inFold: \.lowBracketX),
+      x(after: watermarks.upperBound, inFold: \.highBracketX)
+    )
+  }
+
+  func bracket(isLow: Bool, line: Int = 0) -> Span {
+    let lines: LineGlyphs = glyphs.lightLines
+    let glyph: Unicode.Scalar =
+      if !isTall || glyphs.isASCII {
+        isLow ? "[" : "]"
+      } else if line == 0 {
+        isLow ? lines.topLeft : lines.topRight
+      } else if line == cells.height - 1 {
+        isLow ? lines.bottomLeft : lines.bottomRight
+      } else {
+        lines.vertical
+      }
+    return Span.symbol(glyph, Style(.focus)).highlighted(
+      if: scene.highlights.includes(.watermarks, of: log.id))
+  }
+
+  /// Both watermarks in one text; empty in a protocol without them.
+  var watermarksLabel: Span {
+    guard let watermarks = log.watermarks else { return "" }
+    let low: Int = watermarks.lowerBound.number
+    let high: Int = watermarks.upperBound.number
+    return highlightedAsWatermark(
+      axis.abbreviatesWatermarks ? "\(low)-\(high)" : "h=\(low) H=\(high)")
+  }
+
+  private func highlightedAsWatermark(_ text: String) -> Span {
+    Span(text).highlighted(if: scene.highlights.includes(.watermarks, of: log.id))
+  }
+
+  /// The position after the closing bracket, or after an entry that lies beyond it.
+  private var contentEndX: Int {
+    guard let brackets = bracketPositions else { return axis.columns[axis.columns.count - 1].endX }
+    let lastCellIndex: Int? = contents.lastIndex { content in
+      guard let content else { return false }
+      let cell: LogCell = content.cells[log.id.index]
+      return cell.state != .aboveHighWatermark
+        || marker(of: cell, at: content.sequences.upperBound) != nil
+    }
+    return max(brackets.high + 1, lastCellIndex.map { axis.columns[$0].endX } ?? 0)
+  }
+
+  // MARK: The note
+
+  /// Returns the fullest of the notes that fits outside the window, with its position.
+  ///
+  /// If the window fills the row, the note covers a fold.
+  func placed(_ notes: [Span], width: Int) -> (note: Span, x: Int)? {
+    guard !notes.isEmpty else { return nil }
+    let labelWidth: Int = isTall || log.watermarks == nil ? 0 : watermarksLabel.columns + 2
+    let rightX: Int = contentEndX + 1 + labelWidth
+    var places: [Range<Int>] = [rightX..<max(width, rightX)]
+    // A line of discarded entries can be covered up to its checkpoint.
+    if let brackets = bracketPositions, log.lastExecuted >= low ?? .zero {
+      let firstEntryX: Int = firstEntryX ?? brackets.low
+      places.append(1..<max(min(brackets.low - 1, firstEntryX - 1), 1))
+    }
+    let fold: LogAxis.Column =
+      axis.holdsWindow ? axis.columns[0] : axis.columns[axis.columns.count - 1]
+    if !isTall, fold.isFolded { places.append(fold.x..<fold.endX) }
+    if !isTall, axis.columns[0].x > 1 { places.append(1..<axis.columns[0].x) }
+    for note in notes {
+      if let place = places.first(where: { note.columns <= $0.count }) {
+        return (note, place.lowerBound)
+      }
+    }
+    return nil
+  }
+
+  /// The position of the first cell that holds a request, which may be a discarded fork.
+  private var firstEntryX: Int? {
+    contents.firstIndex { $0?.cells[log.id.index].digest != nil }.map { axis.columns[$0].x }
+  }
+
+  /// Returns the sequence number at a distance from the start of the axis.
+  func sequence(at distance: Int) -> SequenceNumber? {
+    guard let index = axis.columns.firstIndex(where: { ($0.x...$0.endX).contains(distance) })
+    else { return nil }
+    let column: LogAxis.Column = axis.columns[index]
+    return folds[index]?.sequence(at: distance - column.x) ?? column.sequences.upperBound
+  }
+}
+
+extension Scene {
+  func checkpointSymbol(isStable: Bool) -> Span {
+    .symbol(
+      isStable ? glyphs.log.stableCheckpoint : glyphs.log.unstableCheckpoint,
+      Style(.maintenanceMessage))
+  }
+}
