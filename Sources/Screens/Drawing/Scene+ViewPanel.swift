@@ -6,12 +6,8 @@ internal import Simulation
 
 /// Draws the view number in block digits for big mode, the enlarged layout for projectors.
 extension Scene {
-  /// Returns the two possible widths of the panel that shows the view number: with wide digits,
-  /// then with narrow digits.
-  func viewPanelWidths(_ view: View) -> [Int] {
-    let unscaledDigitsWidth: Int = max(BlockLetters(view.name).width, 4)
-    return [2 * unscaledDigitsWidth + 3, max(unscaledDigitsWidth + 2, 8)]
-  }
+  /// Returns the width of a panel in which the view number has wide digits.
+  func viewPanelWidth(_ view: View) -> Int { 2 * max(BlockLetters(view.name).width, 4) + 3 }
 
   func viewPanel(_ view: View, _ region: Region) -> ScreenPart {
     ScreenPart("view", region) { [self] buffer in

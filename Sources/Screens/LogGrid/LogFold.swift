@@ -56,7 +56,7 @@ struct LogFold {
     if hasBlankEnd { highBracketX = stripX + usedWidth }
   }
 
-  var stripX: Int { lowBracketX.map { $0 + 1 } ?? lineWidth }
+  private var stripX: Int { lowBracketX.map { $0 + 1 } ?? lineWidth }
 
   private static func count(of range: ClosedRange<SequenceNumber>) -> Int {
     range.upperBound.number - range.lowerBound.number + 1
@@ -85,16 +85,18 @@ struct LogFold {
         spareCount -= 1
       }
     }
-    return zip(stretches, shares).flatMap { stretch, share in
-      (0..<share).map { index in
-        let offset: Int = index * count(of: stretch.sequences) / share
-        let isLast: Bool = index > 0 && index == share - 1
-        let n: SequenceNumber =
-          isLast || log.unstableCheckpoints.contains(stretch.sequences.upperBound) && share == 1
-          ? stretch.sequences.upperBound : stretch.sequences.lowerBound + offset
-        return Slot(n: n, cell: stretch.lastCell)
-      }
+    return zip(stretches, shares).flatMap { slots(for: $0, count: $1) }
+  }
+
+  /// Spreads slots over a stretch; the last one stands for its end, where a checkpoint may be.
+  private static func slots(for stretch: LogStretch, count slotCount: Int)
+    -> [Slot]
+  {
+    let range: ClosedRange<SequenceNumber> = stretch.sequences
+    let earlier: [SequenceNumber] = (0..<slotCount - 1).map {
+      range.lowerBound + $0 * count(of: range) / slotCount
     }
+    return (earlier + [range.upperBound]).map { Slot(n: $0, cell: stretch.lastCell) }
   }
 
   /// Returns the narrow cells; only the first line of a tall row has marks.

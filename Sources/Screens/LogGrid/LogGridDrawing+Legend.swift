@@ -24,7 +24,8 @@ extension LogGridDrawing {
   }
 
   private var visibleEntries: [Entry] {
-    let shown: [LogCell] = contents.flatMap { $0?.cells ?? [] } + cellsInFolds
+    let shown: [LogCell] = contents.flatMap { $0?.cells ?? [] }
+    let states: [LogCell.State] = shown.map(\.state) + statesInFolds
     let disagreements: [LogGrid.Disagreement] = contents.compactMap { $0?.disagreement }
     let logs: [ReplicaLog] = scene.logGrid.logs
     var entries: [Entry] = []
@@ -45,7 +46,7 @@ extension LogGridDrawing {
       "from an earlier \(formatter.terms.view)", "earlier \(formatter.terms.view)",
       if: shown.contains { if case .reachedInEarlierView = $0.state { true } else { false } })
     add(.symbol(glyphs.log.heldBack, .plain), "held back", if: shown.contains(where: \.isHeldBack))
-    for state in Self.unusualStates where shown.contains(where: { $0.state == state }) {
+    for state in Self.unusualStates where states.contains(state) {
       let meanings: [String?] = [formatter.name(of: state), cells.word(for: state, width: .max)]
       entries.append((cells.symbol(of: state), meanings.compactMap(\.self)))
     }
@@ -67,13 +68,13 @@ extension LogGridDrawing {
     return entries
   }
 
-  /// A cell for each state that the folds show between a replica's watermarks.
-  private var cellsInFolds: [LogCell] {
+  /// The states in the folds, apart from those that a replica has wholly discarded.
+  private var statesInFolds: [LogCell.State] {
     let grid: LogGrid = scene.logGrid
     return axis.columns.filter(\.isFolded).flatMap { column in
       grid.logs.filter { $0.watermarks?.lowerBound ?? .zero < column.sequences.upperBound }
         .flatMap { grid.stretches(of: $0, in: column.sequences) }
-        .map { LogCell(state: $0.lastCell.state) }
+        .map(\.lastCell.state)
     }
   }
 

@@ -38,8 +38,6 @@ struct LogPager: Drawing {
   private let end: Int
   /// The sequence numbers that get a cell even outside the page.
   private let pinned: [Int]
-  /// How many more requests have names than there are sequence numbers, as after an equivocation.
-  private let extraNameCount: Int
 
   /// The room for a note such as `7 behind`.
   private static let noteWidth: Int = 8
@@ -66,7 +64,6 @@ struct LogPager: Drawing {
     // Only a disabled rule lets an entry lie above every high watermark.
     if let window, grid.end > window.upperBound { pinned.append(grid.end) }
     self.pinned = pinned.map(\.number)
-    extraNameCount = max(scene.world.requestLabels.count - scene.world.lastSequence.number, 0)
   }
 
   var page: LogPage { widened(pageWithWindow ?? pageWithCurrentWork) }
@@ -160,9 +157,10 @@ struct LogPager: Drawing {
   /// A tall row has room for a note below the replica's name.
   private var outerFoldWidth: Int { isNarrow ? 4 : size.isTall ? 6 : Self.noteWidth }
 
+  /// Requests are named in order, so the last sequence number of a page suggests its longest name.
   private func nameWidth(upTo number: Int) -> Int {
     let batchWidth: Int = settings.batchSize > 1 ? 1 + String(settings.batchSize).utf8.count : 0
-    return DigestShortNames.name(of: number + extraNameCount - 1).utf8.count + batchWidth
+    return DigestShortNames.name(of: number - 1).utf8.count + batchWidth
   }
 
   private func comfortableCellWidth(nameWidth: Int) -> Int {

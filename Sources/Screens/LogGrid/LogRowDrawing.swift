@@ -30,10 +30,10 @@ struct LogRowDrawing: Drawing {
   /// Draws everything but the note; `region` starts where the axis does.
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
     func put(_ spans: [Span], x: Int, line: Int) {
-      guard x >= 0, line < region.rows else { return }
+      guard !spans.isEmpty, x >= 0, line < region.rows else { return }
       buffer.put(spans, at: region.origin.moved(right: x, down: line), maxWidth: region.columns - x)
     }
-    // A crowded cell may cover the rail of its conflict, but no bracket.
+    // The order lets a crowded cell cover the rail of its conflict, but no bracket.
     for (index, column) in axis.columns.enumerated() {
       for line in 0..<cells.height where hasRails(at: index) {
         put([rail], x: column.x - 1, line: line)
@@ -42,15 +42,14 @@ struct LogRowDrawing: Drawing {
     }
     for (index, column) in axis.columns.enumerated() {
       for (line, spans) in lines(at: index).enumerated() { put(spans, x: column.x, line: line) }
-      if let mark = checkpointInGap(after: index) {
-        put([mark], x: column.endX, line: cells.nameLineIndex)
+    }
+    for line in 0..<cells.height {
+      put(marksBeforeAxis(line: line), x: axis.columns[0].x - 1, line: line)
+      for (index, column) in axis.columns.enumerated() {
+        put(marks(after: index, line: line), x: column.endX, line: line)
       }
     }
     guard let brackets = bracketPositions else { return }
-    for line in 0..<cells.height {
-      put([bracket(isLow: true, line: line)], x: brackets.low, line: line)
-      put([bracket(isLow: false, line: line)], x: brackets.high, line: line)
-    }
     guard isTall, let watermarks = log.watermarks else {
       return put([watermarksLabel], x: contentEndX + 1, line: 0)
     }
@@ -68,7 +67,7 @@ struct LogRowDrawing: Drawing {
 
   // MARK: Cells
 
-  /// Returns the lines of the column at `index`, without the brackets.
+  /// Returns the lines of the column at `index`, without the marks in the gaps around it.
   func lines(at index: Int) -> [[Span]] {
     let column: LogAxis.Column = axis.columns[index]
     if let fold = folds[index] { return lines(of: fold, in: column) }
@@ -90,14 +89,17 @@ struct LogRowDrawing: Drawing {
 
   private func lines(of fold: LogFold, in column: LogAxis.Column) -> [[Span]] {
     (0..<cells.height).map { index in
-      guard index == cells.nameLineIndex else {
-        return [Span.blank(fold.stripX)] + fold.strip(hasMarks: false)
+      let isNameLine: Bool = index == cells.nameLineIndex
+      var spans: [Span] = [Span.blank(fold.lineWidth)]
+      if isNameLine, let low, fold.lineWidth > 0 {
+        let n: SequenceNumber = min(low, column.sequences.upperBound)
+        let state: LogCell.State = scene.logGrid.stretches(of: log, in: n...n)[0].lastCell.state
+        spans = line(width: fold.lineWidth, upTo: n, state: state, marker: nil)
       }
-      guard let low, fold.lineWidth > 0 else { return fold.strip(hasMarks: true) }
-      let n: SequenceNumber = min(low, column.sequences.upperBound)
-      let state: LogCell.State = scene.logGrid.stretches(of: log, in: n...n)[0].lastCell.state
-      return line(width: fold.lineWidth, upTo: n, state: state, marker: nil)
-        + [Span.blank(fold.stripX - fold.lineWidth)] + fold.strip(hasMarks: true)
+      if fold.lowBracketX != nil { spans.append(bracket(isLow: true, line: index)) }
+      spans += fold.strip(hasMarks: isNameLine)
+      if fold.highBracketX != nil { spans.append(bracket(isLow: false, line: index)) }
+      return spans
     }
   }
 
@@ -155,8 +157,26 @@ struct LogRowDrawing: Drawing {
 
   // MARK: Checkpoints and watermarks
 
+  /// Returns the opening bracket of a window that starts at sequence number 1.
+  func marksBeforeAxis(line: Int = 0) -> [Span] {
+    low == .zero ? [bracket(isLow: true, line: line)] : []
+  }
+
+  /// Returns the checkpoint and the bracket that follow a column.
+  func marks(after index: Int, line: Int = 0) -> [Span] {
+    let n: SequenceNumber = axis.columns[index].sequences.upperBound
+    var spans: [Span] = []
+    if let checkpoint = checkpointInGap(after: index) {
+      spans.append(line == cells.nameLineIndex ? checkpoint : " ")
+    }
+    if n == low || n == log.watermarks?.upperBound {
+      spans.append(bracket(isLow: n == low, line: line))
+    }
+    return spans
+  }
+
   /// Returns a checkpoint's mark, unless it stands at the end of the thin line or inside a fold.
-  func checkpointInGap(after index: Int) -> Span? {
+  private func checkpointInGap(after index: Int) -> Span? {
     let n: SequenceNumber = axis.columns[index].sequences.upperBound
     if n == log.stableCheckpoint, n != low { return checkpointMark(isStable: true) }
     let isUnstable: Bool = log.unstableCheckpoints.contains(n) && !axis.columns[index].isFolded
@@ -169,7 +189,7 @@ struct LogRowDrawing: Drawing {
   }
 
   /// The places of the brackets that enclose h < n ≤ H; nil in a protocol without watermarks.
-  var bracketPositions: (low: Int, high: Int)? {
+  private var bracketPositions: (low: Int, high: Int)? {
     guard let watermarks = log.watermarks else { return nil }
     func x(after n: SequenceNumber, inFold: (LogFold) -> Int?) -> Int {
       guard let index = axis.columns.firstIndex(where: { $0.sequences.contains(n) }) else {
@@ -185,7 +205,7 @@ struct LogRowDrawing: Drawing {
     )
   }
 
-  func bracket(isLow: Bool, line: Int = 0) -> Span {
+  private func bracket(isLow: Bool, line: Int) -> Span {
     let lines: LineGlyphs = glyphs.lightLines
     let glyph: Unicode.Scalar =
       if !isTall || glyphs.isASCII {

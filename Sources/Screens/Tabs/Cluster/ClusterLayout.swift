@@ -58,10 +58,7 @@ struct ClusterLayout {
     let choice: ClusterPicture? = offeredPictures.first { $0 == scene.display.chosenPicture }
     picture = choice ?? offeredPictures[0]
     let usualSize: LogRowSize = usualRowSize(scene)
-    let needsCards: Bool =
-      scene.showsValues
-      || scene.pointedItems.needsCards(beside: scene.logGrid.logs, showingVotes: usualSize.isTall)
-    if choice == nil, needsCards, scene.teachingAids.answer == nil {
+    if choice == nil, Self.needsCards(scene, usualSize) {
       let keepsDiagram: Bool = scene.display.isLarge && picture == .diagram
       picture = .cards
       if keepsDiagram, placeCardsAboveDiagram(scene, cards(), usualSize) { return }
@@ -93,6 +90,15 @@ struct ClusterLayout {
       && !scene.display.isBigMode
     let fitsNetwork: Bool = scene.display.isLarge && rowsBelowLogs > leastNetworkRows
     return [fitsDiagram ? .diagram : .logsAlone, .cards] + (fitsNetwork ? [.network] : [])
+  }
+
+  /// Returns whether the lesson or the `values` command asks for something that only the cards show.
+  private static func needsCards(_ scene: Scene, _ size: LogRowSize) -> Bool {
+    guard scene.teachingAids.answer == nil else { return false }
+    if scene.showsValues { return true }
+    let pointed: LessonHighlights = scene.pointedItems
+    return !pointed.isEmpty
+      && pointed.needsCards(beside: scene.logGrid.logs, showingVotes: size.isTall)
   }
 
   /// A heading, a client, and two rows for each replica, the last of which takes the caption.

@@ -27,7 +27,7 @@ struct ViewChangeDrawing: Drawing {
       bottom: diagramRowCount(below: table, in: region))
     let (panel, tableRegion): (Region, Region) = upperRegion.split(
       left: display.isBigMode && region.columns >= 76
-        ? scene.viewPanelWidths(table.view)[0] : 0)
+        ? scene.viewPanelWidth(table.view) : 0)
     let segments: [(segment: ViewChangeLine.TextSegment, region: Region)] = visibleTextSegments(
       table, in: tableRegion)
     let tablePart: ScreenPart = ScreenPart(
