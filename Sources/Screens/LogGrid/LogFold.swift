@@ -66,6 +66,9 @@ struct LogFold {
     for range: ClosedRange<SequenceNumber>, of log: ReplicaLog, _ grid: LogGrid, room: Int
   ) -> [Slot] {
     var stretches: [LogStretch] = grid.stretches(of: log, in: range)
+    guard stretches.count > 1 else {
+      return slots(for: stretches[0], count: min(count(of: range), room))
+    }
     while stretches.count > room {
       let idleIndex: Int? = stretches.lastIndex { !$0.lastCell.isInProgress }
       stretches.remove(at: idleIndex ?? stretches.count - 1)
@@ -102,18 +105,31 @@ struct LogFold {
   /// Returns the narrow cells; only the first line of a tall row has marks.
   func strip(hasMarks: Bool) -> [Span] {
     let cells: LogCellDrawing = LogCellDrawing(scene: scene, width: 1)
-    return slots.map { slot in
+    var spans: [Span] = []
+    var start: Int = 0
+    // Neighbours that look the same are drawn as one span.
+    for end in slots.indices {
+      let slot: Slot = slots[end]
       let isCheckpoint: Bool = log.unstableCheckpoints.contains(slot.n)
+      if end + 1 < slots.count, !isCheckpoint, looksLikeNext(end) { continue }
       let mark: String =
         isCheckpoint
         ? text(scene.glyphs.log.unstableCheckpoint)
         : String(cells.mark(of: slot.cell.state).prefix(1))
       let isPointedAt: Bool = isCheckpoint && scene.highlights.includes(.checkpoint, of: log.id)
       let fill: Style = LogCellDrawing.fill(of: slot.cell.state)
-      return Span(
-        (hasMarks ? mark : "").leftAligned(slot.width),
-        isPointedAt ? LogCellDrawing.style(of: .pointer, on: fill) : fill)
+      let style: Style = isPointedAt ? LogCellDrawing.style(of: .pointer, on: fill) : fill
+      spans.append(
+        Span.repeating((hasMarks ? mark : "").leftAligned(slot.width), end + 1 - start, style))
+      start = end + 1
     }
+    return spans
+  }
+
+  private func looksLikeNext(_ index: Int) -> Bool {
+    let next: Slot = slots[index + 1]
+    return next.cell.state == slots[index].cell.state && next.width == slots[index].width
+      && !log.unstableCheckpoints.contains(next.n)
   }
 
   /// Returns the sequence number at a distance from the fold's left edge.

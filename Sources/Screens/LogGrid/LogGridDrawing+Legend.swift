@@ -68,13 +68,15 @@ extension LogGridDrawing {
     return entries
   }
 
-  /// The states in the folds, apart from those that a replica has wholly discarded.
+  /// The states in the folded windows of the replicas that are not up to date.
   private var statesInFolds: [LogCell.State] {
     let grid: LogGrid = scene.logGrid
-    return axis.columns.filter(\.isFolded).flatMap { column in
-      grid.logs.filter { $0.watermarks?.lowerBound ?? .zero < column.sequences.upperBound }
-        .flatMap { grid.stretches(of: $0, in: column.sequences) }
-        .map(\.lastCell.state)
+    return grid.logs.filter { $0.status != nil }.flatMap { log in
+      axis.columns.filter {
+        $0.isFolded && log.watermarks?.lowerBound ?? .zero < $0.sequences.upperBound
+      }
+      .flatMap { grid.stretches(of: log, in: $0.sequences) }
+      .map(\.lastCell.state)
     }
   }
 

@@ -13,6 +13,8 @@ struct LogGridDrawing: Drawing {
   /// The contents of each column of the axis; nil for a fold.
   let contents: [LogGrid.Column?]
   let cells: LogCellDrawing
+  /// The first replica's cell in each column, drawn once for all rows that have the same.
+  private let commonLines: [[[Span]]]
   private let nameWidth: Int
   private let viewWidth: Int
   private let spellsOutView: Bool
@@ -33,8 +35,12 @@ struct LogGridDrawing: Drawing {
     contents = axis.columns.map {
       $0.isFolded ? nil : scene.logGrid.column($0.sequences.upperBound)
     }
-    cells = LogCellDrawing(
+    let cells: LogCellDrawing = LogCellDrawing(
       scene: scene, width: axis.cellWidth, height: size.cellHeight, nameWidth: axis.nameWidth)
+    self.cells = cells
+    commonLines = contents.map { content in
+      content.map { cells.lines(of: $0.cells[0], disagreement: $0.disagreement) } ?? []
+    }
   }
 
   /// Keeps room for a changing view, so that no column moves in a view change.
@@ -54,7 +60,7 @@ struct LogGridDrawing: Drawing {
   var labelWidth: Int { nameWidth + viewWidth }
 
   func row(of log: ReplicaLog) -> LogRowDrawing {
-    LogRowDrawing(log, on: axis, contents: contents, cells: cells)
+    LogRowDrawing(log, on: axis, contents: contents, cells: cells, commonLines: commonLines)
   }
 
   /// Returns the heading and the given rows.

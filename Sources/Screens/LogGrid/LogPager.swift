@@ -105,15 +105,21 @@ struct LogPager: Drawing {
     func page(count: Int) -> LogPage {
       // Long pages overlap by one, so that the latest executed entry stays in sight.
       let overlap: Int = count > 5 ? 1 : 0
-      let stride: Int = count - overlap
-      let offset: Int = max(anchor - 1 - overlap, 0) / stride * stride
+      let step: Int = count - overlap
+      let offset: Int = max(anchor - 1 - overlap, 0) / step * step
       return self.page(
         offset + 1...offset + count, holdsWindow: false, isCramped: false,
         abbreviatesWatermarks: isNarrow)
     }
-    var count: Int = min(max(15, width / (LogCellDrawing.wordWidth + 3)), max(width / 4, 1))
-    while count > 1, page(count: count).width > width { count -= 1 }
-    return page(count: count)
+    // No more cells than this can fit, so the search is short.
+    let room: Int = width - (outerFoldWidth + 1) - watermarkWidth(upTo: end, false, isNarrow)
+    let fittingCount: Int = room / (comfortableCellWidth(nameWidth: nameWidth(upTo: anchor)) + 1)
+    let usefulCount: Int = max(15, width / (LogCellDrawing.wordWidth + 3))
+    for count in stride(from: min(fittingCount, usefulCount), to: 1, by: -1) {
+      let candidate: LogPage = page(count: count)
+      if candidate.width <= width { return candidate }
+    }
+    return page(count: 1)
   }
 
   // MARK: Widths

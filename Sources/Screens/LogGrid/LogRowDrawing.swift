@@ -13,13 +13,19 @@ struct LogRowDrawing: Drawing {
   /// The contents of each column of the axis; nil for a fold.
   private let contents: [LogGrid.Column?]
   private let cells: LogCellDrawing
+  /// The first replica's cell in each column, without votes or a marker.
+  private let commonLines: [[[Span]]]
   private let folds: [LogFold?]
 
-  init(_ log: ReplicaLog, on axis: LogAxis, contents: [LogGrid.Column?], cells: LogCellDrawing) {
+  init(
+    _ log: ReplicaLog, on axis: LogAxis, contents: [LogGrid.Column?], cells: LogCellDrawing,
+    commonLines: [[[Span]]]
+  ) {
     self.log = log
     self.axis = axis
     self.contents = contents
     self.cells = cells
+    self.commonLines = commonLines
     scene = cells.scene
     folds = axis.columns.map { $0.isFolded ? LogFold($0, of: log, cells.scene) : nil }
   }
@@ -75,7 +81,7 @@ struct LogRowDrawing: Drawing {
     let n: SequenceNumber = column.sequences.upperBound
     let cell: LogCell = content.cells[log.id.index]
     let marker: LogCellDrawing.Marker? = marker(of: cell, at: n)
-    let above: [[Span]] = Array(repeating: [], count: cells.nameLineIndex)
+    var above: [[Span]] { Array(repeating: [], count: cells.nameLineIndex) }
     if cell.state == .aboveHighWatermark {
       guard let marker else { return [] }
       return above + [[Span(">H", LogCellDrawing.style(of: marker, on: .plain))]]
@@ -83,8 +89,9 @@ struct LogRowDrawing: Drawing {
     if isDiscarded(cell, at: n) {
       return above + [line(width: column.width, upTo: n, state: cell.state, marker: marker)]
     }
-    return cells.lines(
-      of: cell, disagreement: content.disagreement, marker: marker, votes: votes(for: cell, at: n))
+    let votes: String = votes(for: cell, at: n)
+    if marker == nil, votes.isEmpty, cell == content.cells[0] { return commonLines[index] }
+    return cells.lines(of: cell, disagreement: content.disagreement, marker: marker, votes: votes)
   }
 
   private func lines(of fold: LogFold, in column: LogAxis.Column) -> [[Span]] {

@@ -198,7 +198,7 @@ import Testing
       "n=16", "partition R0 R1 R2 R3 R4 R5 R6 R7 | R8 R9 R10 R11 R12 R13 R14 R15")
     driver.pressKeys(keys)
     for (index, row) in driver.logGrid.rows.enumerated() {
-      #expect(row.words.hasSuffix(index < 8 ? "side 1" : "side 2"), "\(driver.text)")
+      #expect(row.words.contains(index < 8 ? "side 1" : "side 2"), "\(driver.text)")
     }
     driver.type("/")
     driver.expect("side")

@@ -61,7 +61,7 @@ import Testing
     try driver.ask("btwo byz\nObR0 and R1 honest\nO")
     try checkCaption(driver, "fork")
     let logs = driver.lines(of: "logs")
-    #expect(logs.count == 5 && logs[3].contains("[A !") && logs[4].contains("[B !"))
+    #expect(logs.count == 5 && logs[3].contains("[A!✓") && logs[4].contains("[B!✓"))
     #expect(driver.words(of: "quorums").hasPrefix("Why R2 and R3 disagree at seq 1"))
   }
 

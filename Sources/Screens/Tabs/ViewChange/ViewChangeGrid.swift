@@ -33,15 +33,21 @@ struct ViewChangeGrid {
       drawing, table, captions, selectedItem, width
     )
     omitsRecipients = recipients.count < table.deliveryColumns.count
+    var knownWidths: [EntryStyle: Int] = [:]
     func entryWidth(_ style: EntryStyle) -> Int {
+      if let known = knownWidths[style] { return known }
       let headingWidth: Int =
         table.sequences.last.map {
           style == .narrowSymbols ? "\($0.number)".columns : $0.label.columns
         } ?? 0
       let cells: ViewChangeCells = ViewChangeCells(table, style: style, drawing.scene)
-      return table.rows.reduce(max(headingWidth, cells.width)) { width, row in
-        table.sequences.reduce(width) { max($0, cells.entry($1, of: row).columns) }
+      // Only what a message reports can make an entry wider than its cell.
+      let reportWidths: [Int] = table.rows.flatMap { row in
+        table.sequences.filter { row.entries[$0] != nil }.map { cells.entry($0, of: row).columns }
       }
+      let width: Int = reportWidths.reduce(max(headingWidth, cells.width), max)
+      knownWidths[style] = width
+      return width
     }
     let labelWidths: [Int] = table.viewChangeRows.map {
       drawing.rowName($0, in: table).columns + 1 + captions.statusLabel(for: $0).columns
