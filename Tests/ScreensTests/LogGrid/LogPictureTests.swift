@@ -211,12 +211,14 @@ import Testing
     #expect(driver.lines(of: "diagram").isEmpty == (needsCards && size.0 == 80))
   }
 
-  @Test func `no stop of a lesson lacks the diagram at 120x36`() throws {
+  @Test func `at 120x36, every stop has the diagram and shows what it points at`() throws {
     let names = try Checkout.fileNames(in: "demos").filter { $0.hasSuffix(".pbft") }
     var stopCount = 0
     for name in (Sweep.sample(names) + ["9-checkpoints.pbft"]).uniqued() {
       var driver = try ScreenDriver.demo("demos/" + name)
       driver.resize(120, 36)
+      var checked = driver.model
+      #expect(checked.dryRunLesson().warnings.map(\.text) == [], "\(name)")
       for _ in 0..<(driver.model.lesson?.stopCount ?? 0) {
         driver.type(" ")
         let isCovered = driver.model.openOutcome != nil || driver.model.isRunning

@@ -7,7 +7,7 @@ internal import Simulation
 
 /// Draws the diagram of the Cluster tab, whose labels stand in for the cards if those are hidden.
 extension ClusterDrawing {
-  func fittedDiagram(in region: Region, replacesCards: Bool) -> (MessageDiagram, DiagramLayout) {
+  func fittedDiagram(in region: Region) -> (MessageDiagram, DiagramLayout) {
     let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
     var whole: MessageDiagram = drawing.shownDiagram
     // A lesson gets the usual rows too, so that no lane moves while it runs.
@@ -18,9 +18,7 @@ extension ClusterDrawing {
       scene.pointedItems.includes(node: .client($0.id))
     }
     let clientRows: Int = max(min(wantedRows, spareRows - 1), min(pointedCount, spareRows), 1)
-    if replacesCards {
-      whole.nodes = clients(of: whole, rows: clientRows) + world.machines.map(Principal.replica)
-    }
+    whole.nodes = clients(of: whole, rows: clientRows) + world.machines.map(Principal.replica)
     return drawing.fitted(
       whole, in: region.inset(left: 1), clientRows: clientRows,
       nameWidth: DiagramDrawing.laneLabelWidth)
@@ -28,8 +26,7 @@ extension ClusterDrawing {
 
   func diagramParts(_ region: Region, replacesCards: Bool) -> [ScreenPart] {
     let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
-    let (diagram, layout): (MessageDiagram, DiagramLayout) = fittedDiagram(
-      in: region, replacesCards: replacesCards)
+    let (diagram, layout): (MessageDiagram, DiagramLayout) = fittedDiagram(in: region)
     let plot: Region = region.inset(left: layout.plotRegion.x - region.x)
     let picture: ScreenPart = ScreenPart(
       "diagram", plot, hitTest: { drawing.target(at: $0, diagram, layout) }
@@ -46,7 +43,7 @@ extension ClusterDrawing {
           diagram, layout, width: plot.columns - sides.columns, prefersLegend: true)
       scene.putLines(&buffer, [caption], in: plot.row(plot.rows - 1))
     }
-    return [picture, clientLabels(layout, isDetailed: replacesCards)]
+    return [picture, clientLabels(layout)]
       + world.machines.map { replicaLabel($0, layout, isDetailed: replacesCards) }
   }
 
@@ -63,19 +60,17 @@ extension ClusterDrawing {
     return all.prefix(rows).sorted() + first.dropFirst(rows)
   }
 
-  private func clientLabels(_ layout: DiagramLayout, isDetailed: Bool) -> ScreenPart {
+  private func clientLabels(_ layout: DiagramLayout) -> ScreenPart {
     let shown: [Client] = world.clients.filter { layout.y(.client($0.id)) != nil }
     return ScreenPart(
-      isDetailed ? "clients" : "client lanes", layout.clientNamesRegion,
+      "clients", layout.clientNamesRegion,
       hitTest: { position in
         shown.first { layout.y(.client($0.id)) == position.y }.map { .client($0.id) }
       }
     ) { buffer in
       for client in shown {
         let row: Region = layout.labelRegion(.client(client.id))
-        let label: [Span] =
-          isDetailed ? clientLabel(client, width: row.columns) : [scene.nameLabel(of: client.id)]
-        scene.putLines(&buffer, [label], in: row)
+        scene.putLines(&buffer, [clientLabel(client, width: row.columns)], in: row)
       }
     }
   }

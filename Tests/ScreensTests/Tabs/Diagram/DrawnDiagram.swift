@@ -22,7 +22,7 @@ struct DrawnDiagram {
     let (diagram, layout) =
       scene.tab == .diagram
       ? drawing.fittedDiagram(in: region)
-      : cluster.fittedDiagram(in: areas.diagramRegion, replacesCards: areas.replicasRegion.isEmpty)
+      : cluster.fittedDiagram(in: areas.diagramRegion)
     self.diagram = diagram
     segments = diagram.arrows.reduce(into: [:]) {
       $0[$1.id] = drawing.segment(of: $1, diagram, layout)
