@@ -1,6 +1,6 @@
 /// The symbols of the log grid, each of which differs from the others without colour.
 package struct LogGlyphs: Hashable, Sendable {
-  /// One, two and three bars. They are thin, so that they cut no hole into a filled cell.
+  /// One, two and three bars, which are thin so that they cut no hole into a filled cell.
   package let proposed, prepared, committed: Unicode.Scalar
   package let gap, withheld, tentative, rolledBack, checkpointed, fetched: Unicode.Scalar
   package let stableCheckpoint, unstableCheckpoint: Unicode.Scalar

@@ -13,7 +13,9 @@ struct LogAxis {
   struct Column {
     let sequences: ClosedRange<SequenceNumber>
     let isFolded: Bool
-    /// The distance from the start of the axis. A gap for brackets precedes and follows the column.
+    /// The distance from the start of the axis.
+    ///
+    /// A gap for brackets precedes and follows the column.
     let x: Int
     let width: Int
 
