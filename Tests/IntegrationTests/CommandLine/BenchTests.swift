@@ -23,13 +23,13 @@ import Testing
     #expect(try benchmarkResults(output).map(\.figure) == ["outcome-crashed-primary"], "\(output)")
   }
 
-  @Test func `each benchmark of the state-space search reports a duration greater than zero`()
-    throws
-  {
+  @Test func `the benchmarks of the state-space search measure a delivery and its key`() throws {
     let result = try Program.run("bench --only search-")
     #expect(result.status == 0)
     let searchMeasurements = try benchmarkResults(result.output)
-    #expect(searchMeasurements.count == 2 && searchMeasurements.allSatisfy { $0.value > 0 })
+    #expect(searchMeasurements.map(\.figure) == ["search-deliver", "search-situation"])
+    // The second figure is a difference of two times, which a busy machine can make negative.
+    #expect(try #require(searchMeasurements.first).value > 0)
   }
 
   @Test func `each drawing benchmark renders the requested number of frames at the requested size`()
