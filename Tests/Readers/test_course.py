@@ -26,6 +26,7 @@ READ_STOPS = """
     if (!lesson.classList.contains("passed")) stops.push({
       text: lesson.innerText, page: document.body.innerText, pointed: pointed.length,
       outside: pointed.filter((node) => !isInView(node)).map((node) => node.textContent || node.ariaLabel),
+      cutLogs: [...document.querySelectorAll(".logs")].filter((node) => node.scrollWidth > node.clientWidth).length,
       isCut: lesson.scrollHeight > lesson.clientHeight, button: next.textContent,
       hasChoices: Boolean(lesson.querySelector(".choices")), hasAnswer: Boolean(lesson.querySelector(".answer")),
     });
@@ -95,6 +96,7 @@ class CourseTest(BrowserTest):
                         self.assertIn(f"Stop {number} of {len(stops)}.", stop["text"])
                         self.assertGreater(stop["pointed"], 0)
                         self.assertEqual((stop["outside"], stop["isCut"]), ([], False))
+                        self.assertEqual(stop["cutLogs"], 0)
                         self.assertEqual((stop["hasChoices"], stop["hasAnswer"]), (kind == "ask", kind == "reveal"))
                         self.assertEqual(stop["button"], "Show answer" if kind == "ask" else "Next stop")
                         self.assertEqual(re.findall(r"`|\b(?:[Pp]ress|[Tt]ab|Esc|screen|time bar)\b", stop["page"]), [])

@@ -52,6 +52,8 @@ struct ViewChangeColumns {
     /// The preferred total width of the checkpoint and sequence-number columns, which leaves room
     /// for text that spans them.
     let contentColumnsWidth: Int
+    /// The most columns that the sequence numbers may take, however wide the table is.
+    let maxSequenceAreaWidth: Int
     let statusSymbolWidth: Int
   }
 
@@ -87,8 +89,9 @@ struct ViewChangeColumns {
       recipientCount, max((availableWidth - minSequenceAreaWidth) / (recipientColumnWidth + 1), 2))
     let remainingWidth: Int = max(
       availableWidth - visibleRecipientCount * (recipientColumnWidth + 1), 0)
+    let roomForSequences: Int = min(remainingWidth, preferred.maxSequenceAreaWidth)
     let visibleSequenceCount: Int = min(
-      sequenceCount, max(remainingWidth / (sequenceColumnWidth + 1), 1))
+      sequenceCount, max(roomForSequences / (sequenceColumnWidth + 1), 1))
     // Use wider gaps between columns if there is space.
     let gap: Int =
       entryStyle == .words && showsDeliveryStatusAsText

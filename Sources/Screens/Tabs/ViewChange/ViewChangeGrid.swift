@@ -27,7 +27,7 @@ struct ViewChangeGrid {
   init(
     _ drawing: ViewChangeDrawing, _ table: ViewChangeTable, _ captions: ViewChangeCaptions,
     selectedItem: ViewChangeItem?, recipients: [ViewChangeTable.Column], width: Int,
-    entryStyles: [EntryStyle] = EntryStyle.allCases
+    entryStyles: [EntryStyle] = EntryStyle.allCases, maxSequenceAreaWidth: Int = .max
   ) {
     (self.drawing, self.table, self.captions, self.selectedItem, self.width) = (
       drawing, table, captions, selectedItem, width
@@ -59,7 +59,7 @@ struct ViewChangeGrid {
       checkpointColumnWidth: drawing.showsCheckpoints(in: table)
         ? captions.checkpointOrViewHeading.map(\.columns).max() ?? 0 : 0,
       entryWidth: entryWidth, entryStyles: entryStyles,
-      contentColumnsWidth: 26,
+      contentColumnsWidth: 26, maxSequenceAreaWidth: maxSequenceAreaWidth,
       statusSymbolWidth: (recipients.count > 8 || width < 56)
         && table.members.count <= 10
         ? 2 : 3)

@@ -11,11 +11,12 @@ extension ViewChangeTab {
     let drawing: ViewChangeDrawing = ViewChangeDrawing(scene: scene, tab: self)
     let table: ViewChangeTable = table(in: scene)
     let captions: ViewChangeCaptions = drawing.captions(of: table)
-    // Of a long list of sequence numbers, show about five, as the tab does.
-    let width: Int = table.sequences.count > 8 ? 56 + 10 * table.deliveryColumns.count : 400
+    // Of a long list of sequence numbers, show as many as fit a phone, under short headings.
+    let isLong: Bool = table.sequences.count > 8
     let grid: ViewChangeGrid = ViewChangeGrid(
-      drawing, table, captions, selectedItem: nil, recipients: table.deliveryColumns, width: width,
-      entryStyles: [.symbols, .narrowSymbols])
+      drawing, table, captions, selectedItem: nil, recipients: table.deliveryColumns, width: 400,
+      entryStyles: isLong ? [.narrowSymbols] : [.symbols, .narrowSymbols],
+      maxSequenceAreaWidth: isLong ? 36 : .max)
     let columns: ViewChangeColumns = grid.columns
     let senders: [ViewChangeLine] = table.viewChangeRows.map(grid.viewChangeLine(for:))
     let newViews: [ViewChangeLine] =
