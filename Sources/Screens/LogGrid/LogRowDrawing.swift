@@ -114,7 +114,7 @@ struct LogRowDrawing: Drawing {
     cell.digest == nil && n <= low ?? .zero
   }
 
-  /// Returns the thin line for discarded entries up to `n`, continued into the gap after it.
+  /// Returns the thin line for discarded entries up to `n`.
   ///
   /// It carries the mark of a state that the replica has fetched, or still lacks.
   private func line(
@@ -128,8 +128,7 @@ struct LogRowDrawing: Drawing {
     if n == low, n == log.stableCheckpoint { ending.append(checkpointMark(isStable: true)) }
     let stroke: String = text(glyphs.log.checkpointed)
     let style: Style = marker.map { LogCellDrawing.style(of: $0, on: .plain) } ?? Style(.frame)
-    let continuation: [Span] = n == low ? [] : [Span(stroke, Style(.frame))]
-    return [Span.repeating(stroke, width - ending.columns, style)] + ending + continuation
+    return [Span.repeating(stroke, width - ending.columns, style)] + ending
   }
 
   private func marker(of cell: LogCell, at n: SequenceNumber) -> LogCellDrawing.Marker? {
@@ -169,17 +168,27 @@ struct LogRowDrawing: Drawing {
     low == .zero ? [bracket(isLow: true, line: line)] : []
   }
 
-  /// Returns the checkpoint and the bracket that follow a column.
+  /// Returns what fills the gap after a column: a checkpoint, a bracket or the thin line.
   func marks(after index: Int, line: Int = 0) -> [Span] {
     let n: SequenceNumber = axis.columns[index].sequences.upperBound
     var spans: [Span] = []
     if let checkpoint = checkpointInGap(after: index) {
       spans.append(line == cells.nameLineIndex ? checkpoint : " ")
+    } else if line == cells.nameLineIndex, continuesLine(after: index) {
+      spans.append(.symbol(glyphs.log.checkpointed, Style(.frame)))
     }
     if n == low || n == log.watermarks?.upperBound {
       spans.append(bracket(isLow: n == low, line: line))
     }
     return spans
+  }
+
+  /// Returns whether a column is drawn as the thin line, and the low watermark lies beyond it.
+  private func continuesLine(after index: Int) -> Bool {
+    let n: SequenceNumber = axis.columns[index].sequences.upperBound
+    guard let low, n < low else { return false }
+    guard let content = contents[index] else { return true }
+    return isDiscarded(content.cells[log.id.index], at: n)
   }
 
   /// Returns a checkpoint's mark, unless it stands at the end of the thin line or inside a fold.
