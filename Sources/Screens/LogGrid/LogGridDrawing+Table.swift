@@ -10,7 +10,7 @@ extension LogGridDrawing {
   /// The heading and the rows as the cells of a table; each gap of the axis is a column too.
   var tableRows: [[[Span]]] {
     let heading: [[Span]] =
-      [[Span("logs", .label)], [Span(formatter.terms.view, .label)], []]
+      [[Span("logs", .label)], [Span(viewHeading, .label)], []]
       + axis.columns.indices.flatMap { [[self.heading(at: $0)], []] }
       + [[Span(world.supports(.checkpoints) ? "watermarks" : " ", .label)], [" "]]
     return [heading] + scene.logGrid.logs.map(tableRow)

@@ -91,8 +91,7 @@ struct LogGridDrawing: Drawing {
 
   private func drawHeading(_ buffer: inout CellBuffer, _ row: Region) {
     // An abbreviated view needs a heading.
-    let viewTitle: String =
-      spellsOutView ? "" : firstFitting(viewWidth, [formatter.terms.view, ""])
+    let viewTitle: String = spellsOutView ? "" : firstFitting(viewWidth, [viewHeading, ""])
     let title: Span = Span("logs".leftAligned(nameWidth) + viewTitle, Style(.label, .bold))
     scene.putLines(&buffer, [[title]], in: row)
     let area: Region = row.inset(left: labelWidth)
@@ -105,6 +104,12 @@ struct LogGridDrawing: Drawing {
       buffer.put([heading], at: area.origin.moved(right: x), maxWidth: area.columns - x)
       freeX = x + heading.columns + 1
     }
+  }
+
+  /// Empty in a protocol without views.
+  var viewHeading: String {
+    let hasViews: Bool = world.machines.contains { world.viewStatus(of: $0) != nil }
+    return hasViews ? formatter.terms.view : ""
   }
 
   func heading(at index: Int) -> Span {
