@@ -211,22 +211,6 @@ package struct MessageDiagram: Hashable, Sendable {
     return arrow.message.kind.role(in: replicationProtocol) == .propose ? arrow.message.digest : nil
   }
 
-  /// Returns whether an arrow is a vote for a request that nobody has proposed in its place.
-  ///
-  /// Such a vote is false only if its sender is Byzantine: the proposal may be too old for the diagram.
-  package func isVoteWithoutProposal(_ arrow: Arrow) -> Bool {
-    guard isConflicting(arrow), [.prepare, .commit].contains(arrow.message.kind) else {
-      return false
-    }
-    return !arrows.contains { other in
-      switch other.message {
-      case .prePrepare: other.message.digest == arrow.message.digest
-      case .newView(let newView): newView.prePrepares.contains { $0.digest == arrow.message.digest }
-      default: false
-      }
-    }
-  }
-
   /// Whether the arrow's message proposes or votes for a digest other than `digests[0]`.
   package func isConflicting(_ arrow: Arrow) -> Bool {
     digestIfDisputed(of: arrow).map { $0 != digests[0] } ?? false

@@ -180,9 +180,11 @@ struct DiagramPanel {
   /// Returns an arrow's colour.
   ///
   /// The colour normally shows the message's phase. If the message refers to one of several
-  /// conflicting requests, it shows which one. A rejected message always has the fault colour.
+  /// conflicting requests, it shows which one. A rejected message and a false vote always have
+  /// the fault colour.
   private func colour(of arrow: MessageDiagram.Arrow) -> FigureColour {
     if arrow.status.category == .rejected { return .fault }
+    if diagram.isFalseVote(arrow, in: clusterRecording.world) { return .fault }
     guard let conflictingDigest = diagram.digestIfDisputed(of: arrow) else {
       return diagram.hasPhaseColour(arrow) ? FigureColour(Role(arrow.message.kind)) : .plain
     }

@@ -104,11 +104,6 @@ extension DiagramDrawing {
     return isUnused && !scene.highlights.includes(arrow)
   }
 
-  /// Returns whether a Byzantine backup votes for a request that nobody has proposed.
-  func isFalseVote(_ arrow: MessageDiagram.Arrow, in diagram: MessageDiagram) -> Bool {
-    world.isFaultySender(arrow.from) && diagram.isVoteWithoutProposal(arrow)
-  }
-
   /// Returns the arrows in drawing order; where they cross, the last one determines the colour.
   private func drawnArrows(_ diagram: MessageDiagram, _ layout: DiagramLayout) -> [DrawnArrow] {
     var ordinary: [DrawnArrow] = []
@@ -117,7 +112,7 @@ extension DiagramDrawing {
     for arrow in diagram.arrows {
       guard let segment = segment(of: arrow, diagram, layout) else { continue }
       let isStillTravelling: Bool = arrow.arrivalTime ?? .start > scene.now
-      let isFalseVote: Bool = isFalseVote(arrow, in: diagram)
+      let isFalseVote: Bool = diagram.isFalseVote(arrow, in: world)
       let drawn: DrawnArrow = DrawnArrow(
         arrow: arrow, segment: segment,
         status: isStillTravelling ? .inFlight : arrow.status.category,

@@ -123,9 +123,8 @@ extension DiagramDrawing {
   /// Says who votes falsely and who does not count that, if the diagram has no other conflict.
   private func falseVotesCaption(_ diagram: MessageDiagram, width: Int) -> [Span]? {
     let conflicting: [MessageDiagram.Arrow] = diagram.arrows.filter(diagram.isConflicting)
-    guard !conflicting.isEmpty, conflicting.allSatisfy({ isFalseVote($0, in: diagram) }) else {
-      return nil
-    }
+    let areAllFalseVotes: Bool = conflicting.allSatisfy { diagram.isFalseVote($0, in: world) }
+    guard !conflicting.isEmpty, areAllFalseVotes else { return nil }
     func names(_ nodes: [Principal]) -> String {
       nodes.uniqued().sorted().map(\.description).joinedAsList()
     }
