@@ -18,9 +18,6 @@ extension ViewChangeCaptions {
           ["\(notePrefix(n)): \(reasonForChosenValue(n))."]))
     }
     return notes
-      + formatter.leaderChangeTables(in: world).flatMap(\.remarks).map {
-        ViewChangeNote(.detail, [$0])
-      }
   }
 
   private var vrOrPaxosProgressText: String {

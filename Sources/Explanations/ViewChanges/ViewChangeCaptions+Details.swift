@@ -12,7 +12,7 @@ extension ViewChangeCaptions {
         + fateWordings.map { $0.wordings[0] }
     }
     return formatter.leaderChangeTables(in: world).flatMap(\.plainLines)
-      + notes(selecting: nil).filter { $0.importance < .detail }.map { $0.wordings[0] }
+      + notes(selecting: nil).map { $0.wordings[0] }
       + table.rows.flatMap(deliveryLines)
   }
 

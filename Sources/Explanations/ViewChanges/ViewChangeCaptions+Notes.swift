@@ -9,8 +9,7 @@ package struct ViewChangeNote: Hashable, Sendable {
   ///
   /// When space is short, the more important notes are shown.
   package enum Importance: Hashable, Comparable, Sendable {
-    case selectedSequence, problem, fate, progress, waiting, proposalChoice, rejection, background,
-      detail
+    case selectedSequence, problem, fate, progress, waiting, proposalChoice, rejection, background
   }
 
   package let importance: Importance
@@ -61,11 +60,7 @@ extension ViewChangeCaptions {
       notes += proposalNotes(newViewDerivation, pbftFormatter, selected)
     }
     notes += pbftFormatter.rollbackTexts.map { ViewChangeNote(.background, $0.map { $0 + "." }) }
-    let detailLines: [String] =
-      table.members.flatMap(pbftFormatter.statusLines)
-      + (table.hasBegun
-        ? table.record.viewChanges.flatMap(pbftFormatter.lines) : pbftFormatter.explanation)
-    return notes + detailLines.map { ViewChangeNote(.detail, [$0]) }
+    return notes
   }
 
   /// Whether the one NEW-VIEW is sent and nobody has rejected it, so that the table says it all.

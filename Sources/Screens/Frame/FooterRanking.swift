@@ -60,7 +60,7 @@ struct FooterRanking {
   func sorted(_ bindings: [KeyBinding]) -> [KeyBinding] {
     let bindingsByKind: [Kind: [KeyBinding]] = Dictionary(grouping: bindings, by: kind(of:))
     return importance.uniqued().flatMap { kind in
-      (bindingsByKind[kind] ?? []).sorted { priority(of: $0) < priority(of: $1) }
+      (bindingsByKind[kind] ?? []).sorted { priority(of: $0, kind) < priority(of: $1, kind) }
     }
   }
 
@@ -72,9 +72,9 @@ struct FooterRanking {
   /// The place of the keys that act on an open outcome.
   var placeOfOutcome: Int { Self.fromLeftToRight.prefix { $0 != .outcome }.count }
 
-  private func priority(of binding: KeyBinding) -> Int {
+  private func priority(of binding: KeyBinding, _ kind: Kind) -> Int {
     // On a selection, the keys that act come before the menu that lists them.
-    if kind(of: binding) == .selection {
+    if kind == .selection {
       return [.actionsMenu, .dropAllCopies].contains(binding.action) ? 1 : 0
     }
     return binding.footerPriority ?? .max

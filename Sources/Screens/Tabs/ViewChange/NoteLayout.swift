@@ -90,7 +90,6 @@ struct NoteLayout {
       switch importance {
       case .problem, .rejection: Style(.fault)
       case .selectedSequence: .plain.bold
-      case .detail: .muted
       case .fate, .progress, .proposalChoice, .waiting, .background: .plain
       }
     return [Span(text, style)].wrapped(width: width)

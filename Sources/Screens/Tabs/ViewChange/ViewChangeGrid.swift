@@ -171,6 +171,7 @@ struct ViewChangeGrid {
 
   /// Returns whether the lesson points at the row's message as a whole.
   func isHighlighted(_ row: Row) -> Bool {
+    guard !scene.highlights.isEmpty else { return false }
     let kinds: [Message.Kind] = table.deliveryColumns.compactMap { row.deliveries[$0]?.kind }
     let isNewView: Bool = table.newViewRows.contains { $0.id == row.id }
     return (isNewView ? kinds + [.newView] : row.hasEntries ? kinds : []).contains {

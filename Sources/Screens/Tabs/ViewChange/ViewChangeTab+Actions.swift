@@ -221,9 +221,7 @@ extension ViewChangeTab {
       case nil: captions.details(of: context.cursor.replica)
       }
     // The tab has room for only some of its notes.
-    let notes: [String] = captions.notes(selecting: nil).filter { $0.importance < .detail }.map {
-      $0.wordings[0]
-    }
+    let notes: [String] = captions.notes(selecting: nil).map { $0.wordings[0] }
     let remainingLines: [String] = (notes + captions.lines.filter { !notes.contains($0) }).filter {
       !lines.contains($0)
     }
