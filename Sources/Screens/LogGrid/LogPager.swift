@@ -143,7 +143,7 @@ struct LogPager: Drawing {
       parts.append(LogPage.Part(sequences: SequenceNumber(number)...SequenceNumber(number)))
       next = number + 1
     }
-    let last: Int = holdsWindow ? range.upperBound : end
+    let last: Int = holdsWindow ? range.upperBound : highestWatermark(whileOn: range)
     var rightMargin: Int = watermarkWidth(upTo: last, holdsWindow, abbreviatesWatermarks)
     // The room for the last fold is kept in any case, so that no cell moves when it appears.
     if next <= end {
@@ -156,6 +156,14 @@ struct LogPager: Drawing {
       leftMargin: leftMargin(before: parts[0], of: range, holdsWindow, cellWidth: cellWidth),
       rightMargin: rightMargin, abbreviatesWatermarks: abbreviatesWatermarks,
       holdsWindow: holdsWindow)
+  }
+
+  /// Returns how far the high watermark can get before the cluster's work leaves a page.
+  ///
+  /// Its digits are reserved from the start, so that no cell moves when it gains one.
+  private func highestWatermark(whileOn range: ClosedRange<Int>) -> Int {
+    let lastCheckpoint: Int = range.upperBound - range.upperBound % settings.checkpointInterval
+    return max(lastCheckpoint + settings.logSize, end)
   }
 
   /// The least width of the folds at both ends of the axis, over which a note may be written.

@@ -72,6 +72,12 @@ import Testing
     #expect(run.driver.model.world.lastSequence.number > 1)
   }
 
+  /// In this run, H goes from 95 to 100 while the page stays.
+  @Test func `no column moves when the high watermark gains a digit`() throws {
+    try `no log, lane or column moves without a reason`(
+      cluster: ("clients=4 batch=2", 100, 34), seed: 4)
+  }
+
   /// Whether the newest window or, if that is too long, the cluster's work has left the cells.
   private func mustMove(_ columns: [LogAxis.Column], _ driver: ScreenDriver) -> Bool {
     let page = columns[0].sequences.lowerBound...columns[columns.count - 1].sequences.upperBound
