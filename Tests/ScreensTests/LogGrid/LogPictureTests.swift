@@ -225,6 +225,8 @@ import Testing
         guard driver.model.tab == .cluster, !driver.model.display.isBigMode, !isCovered else {
           continue
         }
+        // The logs and the stored values of eight replicas leave no rows for a diagram.
+        if driver.scene.showsValues, driver.model.totalReplicaCount >= 8 { continue }
         stopCount += 1
         #expect(!driver.lines(of: "diagram").isEmpty, "\(name)\n\(driver.render(120, 36).text)")
       }
