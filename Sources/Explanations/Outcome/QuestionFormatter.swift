@@ -2,7 +2,7 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// Turns the recorded words of a question, which are commands and lines of the menu, into a phrase.
+/// Turns the parts of a question, which are commands and lines of the menu, into a phrase.
 private struct QuestionFormatter {
   private static let maxClauseCount: Int = 3
 
@@ -16,12 +16,12 @@ private struct QuestionFormatter {
   }
 
   /// Returns a phrase that can follow "what if", such as "the primary R0 crashes".
-  func phrase(for words: String) -> String {
+  func phrase(for parts: [QuestionPart]) -> String {
     var clauses: [String] = []
     var deliveries: [Command] = []
-    for piece in words.split(separator: "; ").map(String.init) {
-      guard let given = try? Command(parsing: piece, in: Vocabulary(world.configuration)) else {
-        clauses.append(Self.clause(forMenuLine: piece))
+    for part in parts {
+      guard let given = part.command else {
+        clauses.append(Self.clause(for: part))
         continue
       }
       let command: Command = descriptions[given] ?? given
@@ -42,16 +42,15 @@ private struct QuestionFormatter {
     return clauses.isEmpty ? last : earlier + ", and " + last
   }
 
-  /// Most lines of the menu are clauses; the others lack a subject.
-  private static func clause(forMenuLine line: String) -> String {
-    if line.wholeMatch(of: #/\d+ replicas/#) != nil { return "the cluster has " + line }
-    if let match = line.wholeMatch(of: #/n=(\d+)/#) { return "the cluster has \(match.1) replicas" }
-    if let settings = line.prefixMatch(of: #/[\w-]+=[^:]+/#) {
-      return "the cluster runs with " + settings.output
+  /// Gives a subject to a line of the menu that lacks one.
+  private static func clause(for part: QuestionPart) -> String {
+    switch part.kind {
+    case .clause, .command: part.text
+    case .imperative: "we " + part.text
+    case .missingRule: "the cluster runs " + part.text
+    case .replicaCount(let count): "the cluster has \(count) replicas"
+    case .settings(let assignments): "the cluster runs with " + assignments
     }
-    if line.hasPrefix("without ") { return "the cluster runs " + line }
-    let isImperative: Bool = line.starts(with: #/(lose|delay|hold|duplicate|repair) /#)
-    return isImperative ? "we " + line : line
   }
 
   private static func clause(forDeliveries commands: [Command]) -> String {
@@ -123,20 +122,21 @@ extension History {
   /// Returns the same kind of phrase for a run's first commands.
   package func phrase(for commands: [Command]) -> String {
     QuestionFormatter(in: world(at: 0), descriptions: [:]).phrase(
-      for: commands.map(\.text).joined(separator: "; "))
+      for: commands.map(QuestionPart.init))
   }
 
   /// Returns what a question of the current branch asks, as in "the primary R0 crashes"; empty if it has no words.
   package func phrase(for question: AskedQuestion) -> String {
-    guard !question.words.isEmpty else { return "" }
+    guard !question.parts.isEmpty else { return "" }
+    let asked: [Command] = question.parts.compactMap(\.command)
     var descriptions: [Command: Command] = [:]
     for entry in recordedCommands(after: question.start, upTo: question.end) {
-      guard case .number? = entry.command.reference, question.words.contains(entry.command.text)
+      guard case .number? = entry.command.reference, asked.contains(entry.command)
       else { continue }
       descriptions[entry.command] = entry.command.replacingIDsWithDescriptions(
         in: world(at: entry.step - 1))
     }
     let words = QuestionFormatter(in: world(at: question.start), descriptions: descriptions)
-    return words.phrase(for: question.words).escapingControlCharacters
+    return words.phrase(for: question.parts).escapingControlCharacters
   }
 }

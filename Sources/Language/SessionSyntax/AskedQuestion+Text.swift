@@ -24,7 +24,8 @@ extension Parser {
     let replica: ReplicaID = try replica()
     let words: String = try text(
       "the question in quotation marks", maxBytes: AskedQuestion.maxTextLength)
-    var question: AskedQuestion = AskedQuestion(words, after: start, upTo: end, at: replica)
+    var question: AskedQuestion = AskedQuestion(
+      QuestionPart.parts(reading: words, in: vocabulary), after: start, upTo: end, at: replica)
     if consume("follow-up") { question.followUpStart = try questionStep(in: start...end) }
     while consume("set-up") {
       let first: Int = try questionStep(in: start...end)

@@ -53,9 +53,9 @@ struct QuestionTracker: Sendable {
 
   func question(in world: World) -> AskedQuestion {
     let compared: [Setting] = start == nil ? world.configuration.settingsInQuestion : settings
-    let pieces: [String] = [world.configuration.text(of: compared)] + commands.map(\.text)
+    let cluster = compared.isEmpty ? [] : [QuestionPart(compared, of: world.configuration)]
     var question: AskedQuestion = AskedQuestion(
-      pieces.filter { !$0.isEmpty }.joined(separator: "; "), after: start ?? firstStep,
+      cluster + commands.map(QuestionPart.init), after: start ?? firstStep,
       upTo: world.step, at: ReplicaID(0))
     question.followUpStart = followUpStart ?? question.start
     question.setUp = setUp

@@ -92,6 +92,7 @@ package struct SessionReader: Sendable {
     var result: LoadedSession = LoadedSession(
       scenario: parser.scenario, history: history, hasComments: parser.hasComments)
     guard let loader else { return result }
+    result.history.recogniseDefaultNames()
     result.scenario = loader.scenario
     result.scenario.configuration = result.history.world.configuration
     result.reachedLessonStops = loader.replay.reachedLessonStops

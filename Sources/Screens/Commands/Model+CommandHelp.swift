@@ -6,7 +6,9 @@ internal import PromptLanguage
 extension Model {
   mutating func showHelp(on topic: String) -> UpdateEffect {
     if topic.isEmpty || topic.lowercased() == "keys" {
-      notice = Notice("type :help commands to list the commands, or :help crash for one of them")
+      notice = Notice(
+        "type \(keys.typing("help commands")) to list the commands, or \(keys.typing("help crash")) for one of them"
+      )
       return closePromptAndPerform(.help)
     }
     if let lines = help(on: topic) {

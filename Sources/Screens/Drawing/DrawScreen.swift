@@ -102,7 +102,8 @@ private func drawTooSmallMessage(_ buffer: inout CellBuffer, _ model: Model) {
   let (size, minimum) = (buffer.size, minimumBigModeSize)
   let lines = [
     "The terminal is too small.", "PBFTScope needs \(minimum.columns)x\(minimum.rows),",
-    "but has \(size.columns)x\(size.rows).", "Keys still work; q quits.",
+    "but has \(size.columns)x\(size.rows).",
+    "Keys still work; \(model.keys.name(of: .quit)) quits.",
   ]
   let region = buffer.region.centred(Size(columns: 26, rows: lines.count))
   for (row, line) in lines.enumerated() where row < region.rows {

@@ -102,11 +102,8 @@ extension CommentaryDrawing {
   }
 
   /// Returns `text` followed by a hint on what to do next.
-  ///
-  /// In the full-screen interface, the hint uses the user's own key bindings.
   private func appendingHint(_ text: String, _ hint: NextStepHint) -> String {
-    let textWithHint: String = text + scene.asciiIfNeeded(scene.hint(hint))
-    return display.isPlainMode ? textWithHint : scene.keys.replacingKeyNames(textWithHint)
+    text + scene.asciiIfNeeded(scene.hint(hint))
   }
 }
 

@@ -135,9 +135,7 @@ struct CommentaryDrawing: Drawing {
       return [Span(firstFitting(columns, upcomingCommandTexts), Style(.notice))]
     }
     let errorPrefix: String = notice.isError ? "\(text(glyphs.rejected)) " : ""
-    let noticeText: String =
-      notice.quotesUserInput ? notice.text : scene.keys.replacingKeyNames(notice.text)
-    return [Span(errorPrefix + noticeText, notice.isError ? .fault : Style(.notice))]
+    return [Span(errorPrefix + notice.text, notice.isError ? .fault : Style(.notice))]
   }
 
   /// The counter of an answer's stops, in the style of a lesson's.

@@ -178,63 +178,28 @@ extension KeyBinding {
   }
 }
 
-/// Adapts the key names in on-screen text to the user's key bindings.
+/// Names keys in sentences.
 extension KeyMap {
-  /// Replaces default key names with the user's keys in a text such as `press n to send a new
-  /// request`.
-  func replacingKeyNames(_ text: String) -> String {
-    let replacements = self.keyNameReplacements
-    guard !replacements.isEmpty else { return text }
-    var words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
-    for index in words.indices {
-      // Text such as `:hint` means "press `:`, then type the command". If the user has rebound `:`,
-      // show the new key instead.
-      if let name = replacements[":"], words[index].hasPrefix(":"),
-        words[index].dropFirst().first?.isLetter == true
-      {
-        words[index] = "\(name) \(words[index].dropFirst())"
-        continue
-      }
-      let previousWord = index == 0 ? "" : words[index - 1]
-      // Treat a word as a key only at the start of a clause or after a word such as "press";
-      // elsewhere `n` may be a variable.
-      guard
-        previousWord.isEmpty || ";:,(".contains(previousWord.last ?? " ")
-          || Self.wordsPrecedingKeyName.contains(previousWord)
-      else { continue }
-      let key =
-        words[index].count > 1 && ",:)".contains(words[index].last ?? " ")
-        ? String(words[index].dropLast()) : words[index]
-      let firstCharacterOfNextWord = index + 1 < words.count ? words[index + 1].first : nil
-      guard let name = replacements[key],
-        firstCharacterOfNextWord?.isLetter != false || key != words[index]
-      else {
-        continue
-      }
-      words[index] = name + words[index].dropFirst(key.count)
+  /// Returns what a sentence calls the key for an action, as in "press c to restart it".
+  ///
+  /// That is the default key while it has this action, and otherwise the user's. An action without
+  /// a key is named as it is typed at the prompt.
+  package func name(of action: Action) -> String {
+    guard let index = indicesByAction[action]?.first else {
+      preconditionFailure("\(action) is not in the key table")
     }
-    return words.joined(separator: " ")
+    let original = KeyTable.table[index]
+    let current = table[index]
+    if original.keys.prefix(1).allSatisfy(current.keys.contains) { return original.firstLabel }
+    guard current.keys.isEmpty, action != .openCommandPrompt, let name = current.name else {
+      return current.firstLabel
+    }
+    return typing(name)
   }
 
-  /// The words that precede the name of a key in a sentence.
-  private static let wordsPrecedingKeyName = ["Press", "press", "(press", "then", "Then"]
-
-  /// The key names to replace in on-screen text.
-  ///
-  /// For example, `n` maps to `x` if the user has moved an action from `n` to `x`. Actions that
-  /// belong to a single tab are left out.
-  private var keyNameReplacements: [String: String] {
-    guard !isStandard else { return [:] }
-    var replacements: [String: String] = [:]
-    for (defaultBinding, userBinding) in zip(KeyTable.table, table)
-    where defaultBinding.group.tab == nil {
-      guard let key = defaultBinding.keys.first, !userBinding.keys.contains(key),
-        !userBinding.keys.isEmpty,
-        // Skip the key `a`, because in a sentence it looks the same as the word "a".
-        defaultBinding.firstLabel != "a"
-      else { continue }
-      replacements[defaultBinding.firstLabel] = userBinding.firstLabel
-    }
-    return replacements
+  /// Returns a command with the key that opens the prompt, such as `:redo` or `F9 redo`.
+  func typing(_ command: String) -> String {
+    let keepsColon = action(for: .character(":")) == .openCommandPrompt
+    return keepsColon ? ":" + command : "\(name(of: .openCommandPrompt)) \(command)"
   }
 }

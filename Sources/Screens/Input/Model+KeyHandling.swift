@@ -101,11 +101,13 @@ extension Model {
     }
     if isHandled { return effect }
     guard let action = keys.action(for: key, on: tab) else {
-      showError(Self.message(forUnbound: key))
+      showError(message(forUnbound: key))
       return .none
     }
     guard action == .close else { return performClosingWindow(action) }
-    if !handleEscape(), !hadNotice { notice = Notice("there is nothing to close; press q to quit") }
+    if !handleEscape(), !hadNotice {
+      notice = Notice("there is nothing to close; press \(keys.name(of: .quit)) to quit")
+    }
     return .none
   }
 
@@ -123,20 +125,21 @@ extension Model {
     return perform(action)
   }
 
-  private static func message(forUnbound key: Key) -> String {
+  private func message(forUnbound key: Key) -> String {
     switch key {
     case .character(let character): unboundKeyMessage(character)
     case .wordLeft, .wordRight: "this key selects a sequence number on the Cluster tab"
-    default: "\(key.label.isEmpty ? "this key" : key.label) does nothing here; press ? for help"
+    default:
+      "\(key.label.isEmpty ? "this key" : key.label) does nothing here; press \(keys.name(of: .help)) for help"
     }
   }
 
   /// Names the script of a letter that is not Latin, because the Cyrillic `с` looks like `c`.
-  private static func unboundKeyMessage(_ character: Character) -> String {
+  private func unboundKeyMessage(_ character: Character) -> String {
     guard character.isLetter, let name = character.unicodeScalars.first?.properties.name,
       name.contains(#/LETTER|SYLLABLE|IDEOGRAPH|CHARACTER/#),
       let script = name.split(separator: " ").first, script != "LATIN"
-    else { return "\"\(character)\" does nothing here; press ? for help" }
+    else { return "\"\(character)\" does nothing here; press \(keys.name(of: .help)) for help" }
     let scriptName: String = script == "CJK" ? "CJK" : script.lowercased().sentenceCased
     return "\"\(character)\" is \(scriptName); switch the keyboard to a Latin layout"
   }
@@ -222,7 +225,8 @@ extension Model {
       notice = Notice(
         preferences.capturesMouse
           ? "mouse support is on; you can click, scroll and drag the timeline bar"
-          : "mouse support is off, so you can select text; press m to turn it on")
+          : "mouse support is off, so you can select text; press \(keys.name(of: .toggleMouse)) to turn it on"
+      )
       return .setMouseCapture(preferences.capturesMouse)
     case .showReplicaState:
       selectRecipientOfSelectedMessage()
@@ -327,7 +331,8 @@ extension Model {
   private mutating func changeSpeed(_ speed: Speed?, _ limitMessage: String) {
     guard let speed else { return showError(limitMessage) }
     preferences.speed = speed
-    notice = Notice("speed \(speed.label)" + (isRunning ? "" : "; press . to run"))
+    notice = Notice(
+      "speed \(speed.label)" + (isRunning ? "" : "; press \(keys.name(of: .runOrPause)) to run"))
   }
 
   private mutating func switchToNextTheme() {

@@ -12,31 +12,34 @@ package enum NextStepHint {
   case help, goBack, nextExercise, hints
 
   /// The wording for the full-screen interface.
-  var fullScreenText: String {
+  fileprivate func fullScreenText(_ keys: KeyMap) -> String {
     switch self {
-    case .request: "press n to send a new request"
-    case .requestAndRun: "press space to send a request"
-    case .requestOrCommand: "press n to send a new request, : to type a command"
-    case .outcome: "press O for the outcome"
-    case .question: "press b to ask another question"
-    case .takeBack: "press U to undo the question"
-    case .redo: "type :redo to bring it back"
-    case .playFile: "press space to play the file's commands"
-    case .listParts: "press J"
-    case .earlierSession: "press U to return"
+    case .request: "press \(keys.name(of: .sendRequest)) to send a new request"
+    case .requestAndRun: "press \(keys.name(of: .continueOrPause)) to send a request"
+    case .requestOrCommand:
+      "press \(keys.name(of: .sendRequest)) to send a new request, \(keys.name(of: .openCommandPrompt)) to type a command"
+    case .outcome: "press \(keys.name(of: .outcome)) for the outcome"
+    case .question: "press \(keys.name(of: .faultMenu)) to ask another question"
+    case .takeBack: "press \(keys.name(of: .undo)) to undo the question"
+    case .redo: "type \(keys.typing("redo")) to bring it back"
+    case .playFile: "press \(keys.name(of: .continueOrPause)) to play the file's commands"
+    case .listParts: "press \(keys.name(of: .listParts))"
+    case .earlierSession: "press \(keys.name(of: .undo)) to return"
     case .continueStepping: "press → to continue"
-    case .begin: "press → to step, n to send a new request"
-    case .nextLessonStop: "press space for the lesson's next stop"
-    case .continueToStop: "press space to continue to the stop"
-    case .retry: "press space to try again"
-    case .afterLesson: "press space to keep running, Backspace to go back, q to quit"
-    case .openDemo: "press S to list the demos"
-    case .otherBranches: "press o to switch"
-    case .restartLesson: "type :open again to restart the lesson"
-    case .help: "type :hint for help, or press . to run"
-    case .hints: ":hint for help"
+    case .begin: "press → to step, \(keys.name(of: .sendRequest)) to send a new request"
+    case .nextLessonStop: "press \(keys.name(of: .continueOrPause)) for the lesson's next stop"
+    case .continueToStop: "press \(keys.name(of: .continueOrPause)) to continue to the stop"
+    case .retry: "press \(keys.name(of: .continueOrPause)) to try again"
+    case .afterLesson:
+      "press \(keys.name(of: .continueOrPause)) to keep running, Backspace to go back, \(keys.name(of: .quit)) to quit"
+    case .openDemo: "press \(keys.name(of: .showTab(.start))) to list the demos"
+    case .otherBranches: "press \(keys.name(of: .nextBranch)) to switch"
+    case .restartLesson: "type \(keys.typing("open again")) to restart the lesson"
+    case .help:
+      "type \(keys.typing("hint")) for help, or press \(keys.name(of: .runOrPause)) to run"
+    case .hints: "\(keys.typing("hint")) for help"
     case .goBack: "press Backspace to go back"
-    case .nextExercise: "press space for the next exercise"
+    case .nextExercise: "press \(keys.name(of: .continueOrPause)) for the next exercise"
     case .conditionHolds: "true"
     case .conditionFails: "false"
     }
@@ -79,15 +82,15 @@ extension SharedState {
   package func hint(_ hint: NextStepHint) -> String {
     // A settings file from an earlier release may use the key for something else.
     if hint == .outcome, !display.isPlainMode, keys.binding(.outcome)?.keys.isEmpty == true {
-      return "type :outcome for the result"
+      return "type \(keys.typing("outcome")) for the result"
     }
     if hint == .listParts, !display.isPlainMode,
       keys.binding(.listParts)?.keys.isEmpty == true
     {
-      return "type :parts"
+      return "type \(keys.typing("parts"))"
     }
     if hint == .nextLessonStop, hasPlainFile { return self.hint(.playFile) }
-    return display.isPlainMode ? hint.plainModeText : hint.fullScreenText
+    return display.isPlainMode ? hint.plainModeText : hint.fullScreenText(keys)
   }
 }
 
@@ -98,6 +101,6 @@ extension Model {
   /// search field the hint suggests `T`.
   var otherBranchesHint: String {
     tabs[tab].searchFilter != nil && !display.isPlainMode
-      ? "press T to list both" : hint(.otherBranches)
+      ? "press \(keys.name(of: .showTab(.timeline))) to list both" : hint(.otherBranches)
   }
 }

@@ -20,7 +20,7 @@ extension Model {
         confirmEdit("part \(number) is now part \(position)", selecting: position)
       case .delete(let number):
         scenarioLibrary.parts.delete(try entry(number).id)
-        let undo: String = window is PartsWindow ? "U" : "`parts undo`"
+        let undo: String = window is PartsWindow ? keys.name(of: .undo) : "`parts undo`"
         confirmEdit("part \(number) is deleted; \(undo) brings it back", selecting: number)
       case .undo:
         guard let id = scenarioLibrary.parts.undo(), let number = parts.number(of: id) else {

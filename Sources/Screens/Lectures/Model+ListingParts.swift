@@ -50,7 +50,7 @@ extension Model {
 
   /// Lists a question whose outcome has just been reached.
   mutating func listShownOutcome(of question: AskedQuestion) {
-    guard listsQuestions, question.isAnswered, !question.words.isEmpty, let shownOutcome else {
+    guard listsQuestions, question.isAnswered, !question.parts.isEmpty, let shownOutcome else {
       return
     }
     guard !parts.isFull else {
@@ -91,7 +91,7 @@ extension Model {
   }
 
   private var ownerOfNote: (id: Int, place: Scenario.NotePlace)? {
-    if listsQuestions, let question = currentQuestion, !question.words.isEmpty {
+    if listsQuestions, let question = currentQuestion, !question.parts.isEmpty {
       return placeOfNote(in: question)
     }
     guard let lesson, let id = teachingAids.shownEntry?.id else {
@@ -131,7 +131,7 @@ extension Model {
   /// Whether the current branch has steps of the user's own that no answered question stands for.
   package var hasUnlistedRun: Bool {
     guard listsQuestions else { return false }
-    if let question = currentQuestion { return !question.isAnswered || question.words.isEmpty }
+    if let question = currentQuestion { return !question.isAnswered || question.parts.isEmpty }
     return teachingAids.shownEntry == nil && answeredQuestions.isEmpty && history.end > 1
   }
 

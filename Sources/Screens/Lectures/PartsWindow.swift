@@ -35,10 +35,15 @@ struct PartsWindow: ListWindow {
       lines: lines,
       selectedIndex: selectedItemIndex,
       detail: [detail(in: scene, width: min(width, Self.minimumWidth - 8))],
-      keyHints: editor == nil
-        ? "Enter: play  r: rename  < >: move  x: delete  U: undo  Esc: close"
-        : "Enter: rename  Esc: cancel",
+      keyHints: editor == nil ? Self.keyHints(scene.keys) : "Enter: rename  Esc: cancel",
       maxDetailRows: 1, minimumWidth: Self.minimumWidth)
+  }
+
+  /// The window borrows the keys of these actions, and so follows the user's bindings for them.
+  private static func keyHints(_ keys: KeyMap) -> String {
+    let moveKeys = "\(keys.name(of: .moveOnTimeline(-1))) \(keys.name(of: .moveOnTimeline(1)))"
+    return "Enter: play  \(keys.name(of: .restart)): rename  \(moveKeys): move  "
+      + "\(keys.name(of: .drop)): delete  \(keys.name(of: .undo)): undo  Esc: close"
   }
 
   private func detail(in scene: Scene, width: Int) -> [Span] {

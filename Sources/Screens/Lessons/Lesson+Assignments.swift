@@ -111,7 +111,7 @@ extension LessonDrawing {
     }
     spans += statusSpans(attempt).map { Span($0.text + "  ", $0.style) }
     if !attempt.isSolved, attempt.restrictionViolation == nil, !assignment.hints.isEmpty {
-      spans.append(Span(applyingKeyBindings(scene.hint(.hints)), .label))
+      spans.append(Span(displayed(scene.hint(.hints)), .label))
     }
     return spans.wrapped(width: width)
   }
@@ -141,11 +141,11 @@ extension LessonDrawing {
     if attempt.isSolved {
       let continueLessonHint =
         scene.lesson?.isOver == false ? "; \(scene.hint(.nextLessonStop))" : ""
-      return [Span(applyingKeyBindings("solved\(continueLessonHint)"), Style(.success, .bold))]
+      return [Span(displayed("solved\(continueLessonHint)"), Style(.success, .bold))]
     }
     if let assignmentViolation = attempt.restrictionViolation {
       return [
-        Span(applyingKeyBindings("\(assignmentViolation.text); \(scene.hint(.goBack))"), .fault)
+        Span(displayed("\(assignmentViolation.text); \(scene.hint(.goBack))"), .fault)
       ]
     }
     let unreachedGoals = attempt.assignment.goals.indices.filter { !attempt.isGoalMet(at: $0) }
@@ -154,11 +154,11 @@ extension LessonDrawing {
       unreachedGoals.contains(where: { world.holds($0.condition) })
     {
       let limitText: String = "too late: the limit is \(attempt.assignment.timeLimit.text)"
-      return [Span(applyingKeyBindings("\(limitText); \(scene.hint(.goBack))"), .fault)]
+      return [Span(displayed("\(limitText); \(scene.hint(.goBack))"), .fault)]
     }
     guard history.step == history.end, !attempt.commands.isEmpty else { return [] }
     return obstacle(to: unreachedGoals.map(\.condition)).map {
-      [Span(applyingKeyBindings($0), .fault)]
+      [Span(displayed($0), .fault)]
     }
       ?? []
   }
@@ -197,8 +197,8 @@ extension LessonDrawing {
       + scene.hint(.goBack)
   }
 
-  /// Rewrites the key names in `text` to match the user's key bindings, except in `--plain` mode.
-  private func applyingKeyBindings(_ text: String) -> String {
-    display.isPlainMode ? text : scene.asciiIfNeeded(scene.keys.replacingKeyNames(text))
+  /// Plain mode prints a text as it is, although it draws its symbols in ASCII.
+  private func displayed(_ text: String) -> String {
+    display.isPlainMode ? text : scene.asciiIfNeeded(text)
   }
 }

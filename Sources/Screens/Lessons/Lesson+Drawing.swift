@@ -49,7 +49,7 @@ struct LessonDrawing: Drawing {
       let title: String = Self.endingWithFullStop(
         (scene.partHeading ?? lesson.scenario.title ?? "A lesson").onOneLine)
       let hint: String =
-        display.isForRecording ? "" : " " + scene.keys.replacingKeyNames("Press space to begin.")
+        display.isForRecording ? "" : " Press \(scene.keys.name(of: .continueOrPause)) to begin."
       return Narration(
         text: title + hint, progressLabel: counter(0),
         longestText: lesson.longestNarration)
@@ -63,7 +63,7 @@ struct LessonDrawing: Drawing {
   private var tourNarration: Narration? {
     guard let index = scene.teachingAids.tour?.step.rawValue else { return nil }
     let texts: [String] = Tour.Step.allCases.map {
-      scene.asciiIfNeeded(scene.keys.replacingKeyNames($0.instruction)) + " Esc leaves the tour."
+      scene.asciiIfNeeded($0.instruction(scene.keys)) + " Esc leaves the tour."
     }
     return Narration(
       text: texts[index], progressLabel: "\(index + 1)/\(texts.count)",

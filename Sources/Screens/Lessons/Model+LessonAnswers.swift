@@ -60,7 +60,7 @@ extension Model {
     // A lesson goes on after a line with an error, so its steps may differ from those of the file.
     let written: AskedQuestion? = try? lesson.scenario.whatIf(answeredAt: line)
     if let written, written.end == history.step { return written }
-    return AskedQuestion("", after: history.step, upTo: history.step, at: replica)
+    return AskedQuestion([], after: history.step, upTo: history.step, at: replica)
   }
 
   mutating func playLessonAnswer(to question: AskedQuestion, atStop stop: Int, from round: Int) {
@@ -79,7 +79,7 @@ extension Model {
     var opening: String = lesson.narration(at: stop, on: display)
     if opening.isEmpty, playsRounds {
       opening =
-        question.words.isEmpty
+        question.parts.isEmpty
         ? "What happens next?" : history.phrase(for: question).sentenceCased + "."
     }
     answer.stops[0] = ShownRound(

@@ -1,3 +1,4 @@
+internal import Cells
 internal import Evidence
 internal import PBFT
 internal import Simulation
@@ -10,14 +11,19 @@ package struct Tour: Hashable, Sendable {
   enum Step: Int, CaseIterable, Sendable {
     case run, crash, recover, undo, startOver
 
-    var instruction: String {
+    func instruction(_ keys: KeyMap) -> String {
       switch self {
-      case .run: "Press space to run the cluster, and watch a request go through."
-      case .crash: "Now break it: press c to crash the primary."
-      case .recover: "Run a request with space, and watch a backup replace the primary."
-      case .undo: "Press U to undo the crash. That is a capital U."
+      case .run:
+        "Press \(keys.name(of: .continueOrPause)) to run the cluster, and watch a request go through."
+      case .crash: "Now break it: press \(keys.name(of: .crash)) to crash the primary."
+      case .recover:
+        "Run a request with \(keys.name(of: .continueOrPause)), and watch a backup replace the primary."
+      case .undo:
+        "Press \(keys.name(of: .undo)) to undo the crash."
+          + (keys.isRebound(.character("U")) ? "" : " That is a capital U.")
       case .startOver:
-        "Press Ctrl-R to start over. After that, b asks \"what if\", and O shows the outcome."
+        "Press \(keys.name(of: .startOver)) to start over. After that, "
+          + "\(keys.name(of: .faultMenu)) asks \"what if\", and \(keys.name(of: .outcome)) shows the outcome."
       }
     }
   }
@@ -43,15 +49,19 @@ extension Model {
     }
     guard lesson?.isTaught != true else {
       return showError(
-        "the tour cannot run while a lesson is open; press Ctrl-R to start over first")
+        "the tour cannot run while a lesson is open; press \(keys.name(of: .startOver)) to start over first"
+      )
     }
     (teachingAids.tour, cursor.tab, overlay) = (Tour(.run, in: world), .cluster, nil)
-    notice = Notice("new to PBFT? type :open 0 for a five-minute introduction (lesson 0)")
+    notice = Notice(
+      "new to PBFT? type \(keys.typing("open 0")) for a five-minute introduction (lesson 0)")
   }
 
   mutating func leaveTour() {
     teachingAids.tour = nil
-    notice = Notice("you left the tour; type :tour to restart it, ? for help, S for the demos")
+    notice = Notice(
+      "you left the tour; type \(keys.typing("tour")) to restart it, "
+        + "\(keys.name(of: .help)) for help, \(keys.name(of: .showTab(.start))) for the demos")
   }
 
   /// Leaves the tour if the user has changed the cluster in a way that the tour did not ask for.

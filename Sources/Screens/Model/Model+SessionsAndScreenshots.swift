@@ -22,7 +22,7 @@ extension Model {
     guard let notice else { return self.notice = Notice(text) }
     self.notice =
       notice.isError
-      ? Notice(error: "\(notice.text); \(text)", quotesUserInput: notice.quotesUserInput)
+      ? Notice(error: "\(notice.text); \(text)")
       : Notice("\(text); \(notice.text)")
   }
 
@@ -46,16 +46,11 @@ extension Model {
   /// Shows why a file operation failed.
   ///
   /// If the prompt is open, the error appears there, so that the user can correct the line.
-  ///
-  /// - Parameters:
-  ///   - text: The reason, in one line.
-  ///   - isQuoting: Whether `text` quotes the user's input and must be shown unchanged. If false,
-  ///     keyboard shortcuts mentioned in `text` are replaced by the user's own shortcuts.
-  package mutating func showFileError(_ text: String, isQuoting: Bool = false) {
+  package mutating func showFileError(_ text: String) {
     if isPromptOpen {
       prompt.rejectionReason = text
     } else {
-      notice = Notice(error: text, quotesUserInput: isQuoting)
+      notice = Notice(error: text)
     }
   }
 

@@ -39,7 +39,7 @@ extension Model {
     var text: String = commandsText
     if isJustBeforeTask {
       text +=
-        " (does not count; press \(display.isPlainMode ? "Enter" : "space") to start the task)"
+        " (does not count; press \(display.isPlainMode ? "Enter" : keys.name(of: .continueOrPause)) to start the task)"
     }
     if history.branches.count > work.initialBranchCount {
       text += " (on a new branch, keeping the old one; \(otherBranchesHint))"
@@ -82,7 +82,8 @@ extension Model {
     }
     let hasStarted: Bool = performCommand(
       .load(every: .milliseconds(300)),
-      explaining: display.isPlainMode ? nil : "press a again to stop the traffic")
+      explaining: display.isPlainMode
+        ? nil : "press \(keys.name(of: .toggleLoad)) again to stop the traffic")
     if hasStarted, !display.isPlainMode { isRunning = true }
   }
 }

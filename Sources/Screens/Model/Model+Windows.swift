@@ -129,7 +129,8 @@ extension Model {
     if window is BranchComparisonWindow { return overlay = nil }
     guard history.branches.count > 1 else {
       return showError(
-        "there is only one branch; go back, do something different, then press v to compare")
+        "there is only one branch; go back, do something different, then press \(keys.name(of: .compareBranches)) to compare"
+      )
     }
     let selectedBranch: Int = (tabs[tab] as? TimelineTab)?.selectedBranch ?? history.branch
     // An attack is followed by a branch with the same moves and the rule enabled.

@@ -5,7 +5,8 @@ extension Model {
   /// Toggles between showing only the focused pane and showing all panes.
   mutating func toggleZoom() {
     guard overlay == nil else {
-      return showError("a window is open; press Esc to close it, then z to zoom")
+      return showError(
+        "a window is open; press Esc to close it, then \(keys.name(of: .togglePaneZoom)) to zoom")
     }
     guard tab != .start else { return showError("the Start tab cannot be zoomed") }
     guard !display.isZoomed else { return zoomOut() }
@@ -14,7 +15,8 @@ extension Model {
       tab != .cluster
       ? "the \(tab.title) tab"
       : cursor.focus == .messages ? "the messages" : "\(replica)"
-    notice = Notice("zoomed in on \(paneDescription); press z or Esc to go back")
+    notice = Notice(
+      "zoomed in on \(paneDescription); press \(keys.name(of: .togglePaneZoom)) or Esc to go back")
   }
 
   mutating func zoomOut() {
@@ -28,13 +30,15 @@ extension Model {
     guard display.wantsBigMode != isBigMode else {
       return showError(
         isBigMode
-          ? "the display is already large; press - for the normal display"
+          ? "the display is already large; press \(keys.name(of: .leaveBigMode)) for the normal display"
           : display.isBigModeForced
             ? "the normal display needs a terminal of at least \(Screens.minimumScreenSize.columns)x\(Screens.minimumScreenSize.rows)"
-            : "the display is already at normal size; press + for the large display")
+            : "the display is already at normal size; press \(keys.name(of: .enterBigMode)) for the large display"
+      )
     }
     display.wantsBigMode = isBigMode
     notice = Notice(
-      display.wantsBigMode ? "large display; press - to go back" : "normal display")
+      display.wantsBigMode
+        ? "large display; press \(keys.name(of: .leaveBigMode)) to go back" : "normal display")
   }
 }

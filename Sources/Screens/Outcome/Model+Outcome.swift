@@ -59,7 +59,7 @@ extension Model {
   /// The cluster to compare with, if the question is about settings or only they make this run special.
   var defaultsToCompare: Configuration? {
     let configuration: Configuration = world.configuration
-    if let question = currentQuestion, !question.words.isEmpty {
+    if let question = currentQuestion, !question.parts.isEmpty {
       return configuration.resetting(question.settings.compactMap(Setting.init(rawValue:)))
     }
     guard lesson?.hasText != true, history.faults.isEmpty else { return nil }

@@ -19,7 +19,9 @@ struct OutcomeWindow: ScrollingWindow {
   var swapsQuorums: Bool = false
   var scrollOffset: Int = 0
 
-  var keyHints: String { "Enter: turning points  y: phases  " }
+  func keyHints(in scene: Scene) -> String {
+    "Enter: turning points  \(scene.keys.name(of: .explainProgress)): phases  "
+  }
 
   mutating func refresh(from model: Model) -> Bool { model.shownOutcome != nil }
 
@@ -96,7 +98,8 @@ extension Model {
     guard let isSwapped = openOutcome?.isSwapped else { return }
     let scene: Scene = Scene(self)
     guard OutcomeQuorums(scene, in: BodyLayout(scene).tabContent) != nil else {
-      return showError("the quorums do not fit; press y to see them")
+      return showError(
+        "the quorums do not fit; press \(keys.name(of: .explainProgress)) to see them")
     }
     window = OutcomeWindow(swapsQuorums: !isSwapped)
   }

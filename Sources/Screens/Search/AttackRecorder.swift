@@ -16,7 +16,8 @@ struct AttackRecorder: Sendable {
     (self.summary, startStep) = (summary, history.step)
     explanation = AttackExplanation(attack, from: history.world)
     builder = BranchBuilder(
-      attack.commands, notes: explanation.sentences, named: name, from: history.step, of: history)
+      attack.commands, notes: explanation.sentences, named: .chosen(name), from: history.step,
+      of: history)
   }
 
   var step: Int { builder.history.step }
@@ -35,7 +36,7 @@ struct AttackRecorder: Sendable {
       guard let attackEnd else {
         attackEnd = Moment(branch: history.branch, step: history.step)
         builder = BranchBuilder(
-          cause.controlCommands, named: "with-rule", from: cause.forkStep, of: history)
+          cause.controlCommands, named: .chosen("with-rule"), from: cause.forkStep, of: history)
         return nil
       }
       report.offer = .cause(

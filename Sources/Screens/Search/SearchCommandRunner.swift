@@ -131,7 +131,7 @@ struct SearchCommandRunner: Sendable {
     let report: Report = Report(summary: faultSearch.summary, lines: faultSearch.faultListLines)
     guard faultSearch.faults.contains(where: { !$0.isNeeded }) else { return (report, nil) }
     stage = .buildingBranch(
-      BranchBuilder(faultSearch.bestReplayCommands, named: "needed", from: 0, of: history),
+      BranchBuilder(faultSearch.bestReplayCommands, named: .chosen("needed"), from: 0, of: history),
       report)
     return nil
   }
@@ -145,7 +145,7 @@ struct SearchCommandRunner: Sendable {
       ? "" : "; no longer applicable: \(replay.skippedCommands.summary)"
     stage = .buildingBranch(
       BranchBuilder(
-        replay.commands, named: Branch.takenBackPrefix + replay.omittedCommands[0].branchName,
+        replay.commands, named: .without(replay.omittedCommands[0]),
         from: replay.forkStep,
         of: history),
       Report(

@@ -29,9 +29,10 @@ struct SearchResultWindow: ScrollingWindow {
   let offer: Offer?
   var scrollOffset: Int = 0
 
-  var keyHints: String {
+  func keyHints(in scene: Scene) -> String {
     switch offer {
-    case .cause(let cause): "Enter: go to step \(cause.step)  v: compare with the rule  "
+    case .cause(let cause):
+      "Enter: go to step \(cause.step)  \(scene.keys.name(of: .compareBranches)): compare with the rule  "
     case .nearestMiss: "Enter: open the nearest miss  "
     case nil: ""
     }

@@ -42,17 +42,20 @@ extension Model {
         "this cluster cannot be reconfigured; `world spare=2` starts one with two spare replicas"
     case .replica(let id) where world.isCrashed(id) && !action.actsOnMessage:
       let other: ReplicaID? = world.machines.first { !world.isCrashed($0) && $0.index < 10 }
-      return "\(id) has crashed; press c to restart it"
+      return "\(id) has crashed; press \(keys.name(of: .crash)) to restart it"
         + (other.map { ", or \($0.index) to select \($0)" } ?? "")
     case .messageCopy(let copy) where action.actsOnMessage: return notInFlightReason(copy)
     case .message where action.actsOnMessage:
       return "no copy of \(selection.name) is in flight; ← steps back"
     case _ where !action.actsOnMessage:
       return "\(selection.name) is selected, not a replica; "
-        + (activeFilter == nil ? "a digit selects one" : "press C for the Cluster tab")
+        + (activeFilter == nil
+          ? "a digit selects one"
+          : "press \(keys.name(of: .showTab(.cluster))) for the Cluster tab")
     case _ where world.inFlight.isEmpty: return "no message is in flight; \(hint(.request))"
     default:
-      return "\(selection.name) is selected, not a message; \(tab.definition.messageSelectionHint)"
+      return
+        "\(selection.name) is selected, not a message; \(tab.definition.messageSelectionHint(keys))"
     }
   }
 }

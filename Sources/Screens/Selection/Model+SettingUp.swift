@@ -130,11 +130,12 @@ extension Model {
   @discardableResult
   private mutating func setUp(
     _ commands: [Command], as name: Command? = nil, _ sentences: [String],
-    following n: SequenceNumber? = nil, asking words: String = ""
+    following n: SequenceNumber? = nil, asking words: String? = nil
   ) -> Bool {
     let work: PendingWork = PendingWork(commands[0], in: history)
     let plan: PlannedQuestion = PlannedQuestion(
-      words: words, commands: commands, ownIndices: Set(commands.indices))
+      parts: words.map { [QuestionPart($0, .clause)] } ?? [], commands: commands,
+      ownIndices: Set(commands.indices))
     guard var question = perform(plan) else { return false }
     question.isTakenBackWhole = true
     history.store(question)

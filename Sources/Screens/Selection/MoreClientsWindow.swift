@@ -40,7 +40,7 @@ extension Model {
     guard script.world.hasSameLogs(as: world) else { return false }
     script.add([command])
     guard script.error == nil else { return false }
-    let plan: PlannedQuestion = PlannedQuestion(words: "", commands: script.commands)
+    let plan: PlannedQuestion = PlannedQuestion(commands: script.commands)
     window = MoreClientsWindow(
       session: .moreClients(cluster, plan, selecting: replica, cursor.sequence),
       clientCount: clientCount)

@@ -18,6 +18,14 @@ struct OfferedAction: Hashable, Sendable {
   /// afterwards.
   var explanation: String?
 
+  /// Whether several keys may give this repair, as `c` and `r` both restart a crashed replica.
+  var isSharedRepair: Bool = false
+
+  /// Returns whether the actions menu needs only one line for this action and another.
+  func sharesMenuLine(with other: OfferedAction) -> Bool {
+    commands == other.commands && (action == other.action || isSharedRepair && other.isSharedRepair)
+  }
+
   /// Whether the action begins a fault that a crashed replica cannot show.
   fileprivate var needsRunningReplica: Bool {
     [.delay, .equivocate, .silence, .fireTimer].contains(action) && commands.first?.isFault == true
@@ -52,16 +60,18 @@ extension Model {
   private func actions(on id: ReplicaID) -> [OfferedAction] {
     let restart: OfferedAction = OfferedAction(
       action: .restart, title: "Restart", commands: [.restart(id)],
-      explanation: "\(id) reloads its disk and catches up from the other replicas")
+      explanation: "\(id) reloads its disk and catches up from the other replicas",
+      isSharedRepair: true)
     var actions: [OfferedAction] = [
       OfferedAction(action: .explainProgress, title: "Explain what it waits for"),
       world.isCrashed(id)
         ? OfferedAction(
           action: .crash, title: restart.title, hint: "restart", commands: restart.commands,
-          explanation: restart.explanation)
+          explanation: restart.explanation, isSharedRepair: true)
         : OfferedAction(
           action: .crash, title: "Crash", hint: "crash", commands: [.crash(id)],
-          explanation: "\(id) sends and receives nothing (press c to restart it)"),
+          explanation:
+            "\(id) sends and receives nothing (press \(keys.name(of: .crash)) to restart it)"),
       restart, delayAction(for: .replica(id)),
     ]
     actions.insert(contentsOf: cellActions, at: 1)
@@ -109,7 +119,7 @@ extension Model {
         action: .silence, title: "Send again", hint: "unmute", commands: [.honest(id)])
       : OfferedAction(
         action: .silence, title: "Send nothing", hint: "silence", commands: [.silence(id)],
-        explanation: "\(id) receives but sends nothing (press u to stop)")
+        explanation: "\(id) receives but sends nothing (press \(keys.name(of: .silence)) to stop)")
   }
 
   /// Returns a command that ends a delay and leaves the links' other faults in force.
@@ -171,7 +181,7 @@ extension Model {
     {
       OfferedAction(
         action: action, title: isOn ? "Heal" : title, hint: isOn ? "heal" : hint,
-        commands: [isOn ? .heal(links) : fault])
+        commands: [isOn ? .heal(links) : fault], isSharedRepair: isOn)
     }
     return [
       faultToggleAction(
@@ -182,7 +192,9 @@ extension Model {
       faultToggleAction(
         .hold, "Hold back new messages", "hold", .holdLink(links),
         isOn: linkFaultKinds.contains(.held)),
-      OfferedAction(action: .restart, title: "Heal", hint: "heal", commands: [.heal(links)]),
+      OfferedAction(
+        action: .restart, title: "Heal", hint: "heal", commands: [.heal(links)],
+        isSharedRepair: true),
     ]
   }
 

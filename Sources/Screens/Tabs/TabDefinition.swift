@@ -41,7 +41,7 @@ protocol TabDefinition: Sendable {
   static var listsMessages: Bool { get }
   /// The hint on how to select a message, shown when the user tries to act on a message without
   /// selecting one.
-  static var messageSelectionHint: String { get }
+  static func messageSelectionHint(_ keys: KeyMap) -> String
 
   /// The search text that filters the tab's list; nil if typed letters act as keyboard shortcuts
   /// instead.
@@ -89,7 +89,9 @@ extension TabDefinition {
   mutating func clearSelection() {}
   func actions(in scene: Scene) -> [OfferedAction] { [] }
   static var listsMessages: Bool { false }
-  static var messageSelectionHint: String { "press N for the Network tab, then ↓" }
+  static func messageSelectionHint(_ keys: KeyMap) -> String {
+    "press \(keys.name(of: .showTab(.network))) for the Network tab, then ↓"
+  }
   var searchFilter: SearchFilter? { nil }
   mutating func setSearchFilter(_ filter: SearchFilter, in scene: Scene) {}
   static func legend(_ scene: Scene) -> [LegendSection] { [] }

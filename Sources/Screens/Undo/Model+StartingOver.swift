@@ -38,7 +38,7 @@ extension Model {
     switchToSession(earlier)
     actionLog.undos.append(
       ActionLog.Undo(position: history.position, undoneState: nil, newBranchName: nil))
-    let redo: String = display.isPlainMode ? "`redo`" : ":redo"
+    let redo: String = display.isPlainMode ? "`redo`" : keys.typing("redo")
     showNotice("this is the earlier session again; type \(redo) for the later one\(remark)")
   }
 

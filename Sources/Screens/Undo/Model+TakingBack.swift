@@ -34,7 +34,7 @@ extension Model {
   }
 
   private func hasNoFault(_ question: AskedQuestion) -> Bool {
-    !question.words.isEmpty && !history.commands(of: question).own.contains(where: \.isFault)
+    !question.parts.isEmpty && !history.commands(of: question).own.contains(where: \.isFault)
   }
 
   /// Returns to the state before a question, on a branch that goes on without it.
@@ -43,7 +43,7 @@ extension Model {
     let commands: [Command] = own.isEmpty ? setUp : own
     do throws(CommandError) {
       history = try history.forked(
-        at: question.start, named: Branch.takenBackPrefix + (commands.first ?? .step).branchName)
+        at: question.start, named: .without(commands.first ?? .step))
     } catch { return showError(error.description) }
     selectReplica(question.replica)
     if tab == .viewChange, cursor.sequence != nil, !world.clusterView.isChanging {

@@ -60,7 +60,7 @@ extension Model {
     let first: Command? = userCommands(after: start, upTo: end).own.first
     do throws(CommandError) {
       history = try history.forked(
-        at: start, named: Branch.takenBackPrefix + (first ?? .step).branchName)
+        at: start, named: .without(first ?? .step))
     } catch { return showError(error.description) }
     // The branch begins with a short wait, in which events of the same instant may have run.
     if history.step > start + 1 { history.seek(start) }

@@ -63,9 +63,9 @@ struct CommandScript {
     if let situation { situation.setUp(fault, in: &self) } else { add(fault) }
   }
 
-  func question(_ words: String) -> PlannedQuestion {
+  func question(_ parts: [QuestionPart]) -> PlannedQuestion {
     PlannedQuestion(
-      words: words, commands: commands,
+      parts: parts, commands: commands,
       ownIndices: Set(commands.indices.filter { ownCommands.contains(commands[$0]) }))
   }
 

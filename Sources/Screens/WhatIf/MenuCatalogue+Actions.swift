@@ -45,7 +45,7 @@ extension MenuCatalogue {
     guard !commands.isEmpty else { return [] }
     return [
       MenuItem(
-        title: "repair everything", tag: "repair", keywords: "fix all",
+        title: "repair everything", titleKind: .imperative, tag: "repair", keywords: "fix all",
         explanation: "Every fault ends. What the faults have already caused remains.",
         effect: .commands(commands), endsEveryFault: true)
     ]

@@ -38,6 +38,7 @@ extension MenuCatalogue {
           "\(rule.name) no disable \(question == nil ? "" : "without") \(question?.keywords ?? "")",
         "\(isOff ? "Enables" : "Disables") the rule \(rule.name): \(rule.sentence(under: settings))"
       )
+      if question == nil, !isOff { entry.titleKind = .missingRule }
       if entry.situation == nil { entry.demoPath = demo?.path }
       if [.quorum, .majority, .authentic, .committed].contains(rule) {
         entry.prominence = .featured
@@ -104,6 +105,8 @@ extension MenuCatalogue {
       explanation: "\(value.explanation.sentenceCased). This starts a new session.",
       effect: .setting(setting, value.text), situation: Situation.needed(by: [setting]),
       prominence: title == nil ? .specialised : .ordinary)
+    if title == nil { entry.titleKind = .settings("\(setting.keyword)=\(value.text)") }
+    if setting == .replicas, let count = Int(value.text) { entry.titleKind = .replicaCount(count) }
     switch (setting, value.text) {
     case (.replicas, "7"): entry.prominence = .featured
     case (.timeout, Self.tooShortTimeout): entry.situation = nil

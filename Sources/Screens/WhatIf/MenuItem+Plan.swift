@@ -8,7 +8,7 @@ internal import Simulation
 /// Works out what choosing an item does, by trying it on a copy of the simulation.
 extension MenuItem {
   struct Plan: Sendable {
-    var question: PlannedQuestion = PlannedQuestion(words: "")
+    var question: PlannedQuestion = PlannedQuestion()
     /// What the event loop must do; `.none` if the question is asked in this session.
     var effect: UpdateEffect = .none
     /// The line for the prompt that opens the other session.
@@ -70,7 +70,7 @@ extension MenuItem {
       full.setUp = situation.title(in: world)
     } else if let demoPath {
       full = Plan(
-        effect: .askInNewSession(.demo(path: demoPath, words: title)),
+        effect: .askInNewSession(.demo(path: demoPath, QuestionPart(title, titleKind))),
         opening: FileCommand.open(demoPath).text, setUp: "open the rule's demo")
     }
     bare.setUp = full.setUp
@@ -91,7 +91,7 @@ extension MenuItem {
     }
     if script.commands.isEmpty { problem = "this needs its set-up" }
     return Plan(
-      question: script.question(recordedWords(in: state.world)),
+      question: script.question(questionParts(in: state.world)),
       timing: timings.isEmpty ? nil : timings.joined(separator: " "),
       problem: script.error?.description ?? problem)
   }
@@ -129,7 +129,7 @@ extension MenuItem {
         var script: CommandScript = CommandScript(Self.newWorld(cluster))
         script.ask(commands, in: situation)
         var question: PlannedQuestion = script.question(
-          recordedWords(for: cluster, settings, commands))
+          questionParts(for: cluster, settings, commands))
         question.settings = settings
         if Self.changesNothing(question, in: cluster) { question.remark = Self.noEffectRemark }
         return Plan(

@@ -44,6 +44,8 @@ struct MenuItem: Hashable, Sendable {
 
   var group: Group?
   var title: String
+  /// How the title fits into a sentence.
+  var titleKind: QuestionPart.Kind = .clause
   /// The command's name or the kind of item, shown at the right.
   let tag: String
   /// More words under which a search finds the item.
@@ -112,18 +114,31 @@ extension MenuItem {
   func isTitled(_ text: String) -> Bool { title.lowercased() == text.lowercased() }
 }
 
-/// The words under which a question is recorded.
+/// The parts under which a question is recorded.
 ///
 /// What the user has typed may be abbreviated, so its commands are recorded instead.
 extension MenuItem {
-  func recordedWords(in world: World) -> String {
-    isTitledAsTyped ? commands.map(\.text).joined(separator: "; ") : words(in: world)
+  func questionParts(in world: World) -> [QuestionPart] {
+    if isTitledAsTyped { return commands.map(QuestionPart.init) }
+    guard case .schedule(let schedule) = effect else {
+      return [QuestionPart(words(in: world), kindOfWords)]
+    }
+    if schedule.parts.contains(where: \.item.isTitledAsTyped) {
+      return QuestionPart.parts(reading: title, in: Vocabulary(world.configuration))
+    }
+    return [QuestionPart(title, schedule.parts[0].item.kindOfWords)]
   }
 
-  func recordedWords(for cluster: Configuration, _ settings: [Setting], _ commands: [Command])
-    -> String
+  func questionParts(for cluster: Configuration, _ settings: [Setting], _ commands: [Command])
+    -> [QuestionPart]
   {
-    guard case .cluster = effect, !settings.isEmpty else { return title }
-    return ([cluster.text(of: settings)] + commands.map(\.text)).joined(separator: "; ")
+    guard case .cluster = effect else { return [QuestionPart(title, titleKind)] }
+    // The user has typed a cluster with the present settings, which only that text names.
+    if settings.isEmpty { return QuestionPart.parts(reading: title, in: Vocabulary(cluster)) }
+    return [QuestionPart(settings, of: cluster)] + commands.map(QuestionPart.init)
+  }
+
+  private var kindOfWords: QuestionPart.Kind {
+    if case .messages = effect { .imperative } else { titleKind }
   }
 }

@@ -32,7 +32,8 @@ extension Model {
   mutating func recordQuestion(_ command: Command, after start: Int) {
     guard command.role != .neither || command.isWorkload else { return }
     var question: AskedQuestion = AskedQuestion(
-      command.isWorkload ? "" : command.text, after: start, upTo: history.step, at: replica)
+      command.isWorkload ? [] : [QuestionPart(command)], after: start, upTo: history.step,
+      at: replica)
     question.client = command.affectedClient
     // Choosing the VIEW-CHANGEs belongs to the question that has begun the view change.
     let isChoice: Bool =
@@ -89,7 +90,7 @@ extension Model {
       copy = (try? copy.forked(at: copy.step, named: nil)) ?? copy
     }
     var question: AskedQuestion = AskedQuestion(
-      plan.words, after: history.step, upTo: copy.step, at: replica)
+      plan.parts, after: history.step, upTo: copy.step, at: replica)
     (question.setUp, question.settings) = (setUp, plan.settings.map(\.keyword))
     question.client = plan.ownCommands.compactMap(\.affectedClient).first
     history = copy

@@ -6,7 +6,7 @@ package import Simulation
 /// The session that a question needs if the current cluster cannot answer it.
 package enum NewSession: Hashable, Sendable {
   case cluster(Configuration, PlannedQuestion)
-  case demo(path: String, words: String)
+  case demo(path: String, QuestionPart)
   /// A cluster with one more client, and the commands that repeat the current run in it.
   case moreClients(Configuration, PlannedQuestion, selecting: ReplicaID, SequenceNumber?)
 
@@ -18,7 +18,8 @@ package enum NewSession: Hashable, Sendable {
     let settings: [Setting] = configuration.changedSettings(since: current)
     guard !settings.isEmpty else { return nil }
     self = .cluster(
-      configuration, PlannedQuestion(words: configuration.text(of: settings), settings: settings))
+      configuration,
+      PlannedQuestion(parts: [QuestionPart(settings, of: configuration)], settings: settings))
   }
 }
 
@@ -51,10 +52,10 @@ extension Model {
       showNotice(
         "the logs are set up again, with \(configuration.clientCount) clients; "
           + "\(hint(.earlierSession))\(remark)")
-    case .demo(_, let words):
+    case .demo(_, let part):
       // With the demo's commands recorded ahead, a step or the outcome replays them.
       skipToLastStop()
-      question = AskedQuestion(words, after: 0, upTo: history.step, at: replica)
+      question = AskedQuestion([part], after: 0, upTo: history.step, at: replica)
       history.seek(0)
       showNotice("this is the start of the rule's demo; \(hints)")
     }

@@ -3,7 +3,7 @@ internal import Simulation
 
 /// A question from the menu whose commands are yet to be given.
 package struct PlannedQuestion: Hashable, Sendable {
-  var words: String
+  var parts: [QuestionPart] = []
   var commands: [Command] = []
   /// The indices of the commands that are no part of the set-up.
   var ownIndices: Set<Int> = []

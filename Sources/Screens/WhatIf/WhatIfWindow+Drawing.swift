@@ -109,7 +109,7 @@ extension WhatIfWindow {
       ])
     }
     if let problem = plan.problem {
-      lines.append([Span(scene.keys.replacingKeyNames("unavailable: \(problem)"), .fault)])
+      lines.append([Span("unavailable: \(problem)", .fault)])
     } else {
       lines.append([
         Span(": ", .label),

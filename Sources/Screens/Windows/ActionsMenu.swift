@@ -26,12 +26,11 @@ struct ActionsMenu: ListWindow {
     return true
   }
 
-  /// Returns the actions that are currently possible and match the text in `filter`, without
-  /// duplicate titles.
+  /// Returns the actions that are currently possible and match the text in `filter`, each once.
   func availableActions(in world: World) -> [OfferedAction] {
     var actions: [OfferedAction] = []
     for offer in offeredActions where offer.commands.first.flatMap(world.validationError) == nil {
-      if !actions.contains(where: { $0.title == offer.title }) { actions.append(offer) }
+      if !actions.contains(where: offer.sharesMenuLine) { actions.append(offer) }
     }
     return filter?.rankedMatches(actions, name: \.title) {
       $0.commands.map(\.text).joined(separator: " ")

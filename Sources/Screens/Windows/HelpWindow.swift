@@ -7,7 +7,9 @@ struct HelpWindow: ScrollingWindow {
   var filter: SearchFilter = SearchFilter()
 
   var search: SearchFilter? { filter }
-  var keyHints: String { "type to search  " + (filter.isEmpty ? "Tab: next section  " : "") }
+  func keyHints(in scene: Scene) -> String {
+    "type to search  " + (filter.isEmpty ? "Tab: next section  " : "")
+  }
 
   func title(in scene: Scene) -> WindowTitle {
     filter.title("Keys and legend", placeholder: "", scene.glyphs)
@@ -164,8 +166,7 @@ struct HelpTextBuilder: Drawing {
       ("wheel", "Scroll the pane under the pointer; over the Cluster tab's diagram, step"),
       (
         "Shift",
-        scene.keys.replacingKeyNames(
-          "Hold to select text in the terminal, or press m to turn mouse support off")
+        "Hold to select text in the terminal, or press \(scene.keys.name(of: .toggleMouse)) to turn mouse support off"
       ),
     ]
   }

@@ -19,7 +19,7 @@ extension Scene {
       buffer.put([Span(warningText, Style(.alert))], endingAt: area.endX - 2, y: area.y)
     }
     buffer.put(
-      [Span(" \(asciiIfNeeded(preferences.keys.replacingKeyNames(keys))) ", .label)],
+      [Span(" \(asciiIfNeeded(keys)) ", .label)],
       endingAt: area.endX - 2,
       y: area.endY - 1,
       maxWidth: area.columns - 4, ellipsis: glyphs.ellipsis)

@@ -9,18 +9,18 @@ protocol ScrollingWindow: Window {
   func title(in scene: Scene) -> WindowTitle
   func lines(for region: Region, _ scene: Scene) -> [[Span]]
   /// The keyboard shortcuts specific to this window, shown in its bottom border.
-  var keyHints: String { get }
+  func keyHints(in scene: Scene) -> String
 }
 
 extension ScrollingWindow {
-  var keyHints: String { "" }
+  func keyHints(in scene: Scene) -> String { "" }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
     let (area, wrappedLines, maxScroll) = windowLayout(region, lines(for: region, scene))
     let moreIndicator: String =
       scrollOffset < maxScroll ? "\(text(scene.glyphs.arrowDown)) more  " : ""
     let innerRegion: Region = scene.drawFrame(
-      &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints)Esc: close")
+      &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints(in: scene))Esc: close")
     scene.putLines(
       &buffer, Array(wrappedLines.dropFirst(min(scrollOffset, maxScroll))),
       in: innerRegion.inset(horizontally: 1))

@@ -7,10 +7,9 @@ package import PBFT
 package struct AskedQuestion: Hashable, Sendable {
   /// The maximum length of `words`, in UTF-8 bytes.
   package static let maxTextLength: Int = 1_000
-  static let separator: String = "; "
 
-  /// The question as it is shown; empty if the user has only sent requests.
-  package var words: String
+  /// What is asked; empty if the user has only sent requests.
+  package var parts: [QuestionPart]
   /// The step before its first command.
   package var start: Int
   /// The step before the follow-up to its latest outcome, or else `start`.
@@ -30,8 +29,12 @@ package struct AskedQuestion: Hashable, Sendable {
   /// False while it is only a series of faults, which are taken back one by one.
   package var isTakenBackWhole: Bool = false
 
-  package init(_ words: String, after start: Int, upTo end: Int, at replica: ReplicaID) {
-    (self.words, self.replica) = (words, replica)
+  /// The question as it is listed and saved.
+  package var words: String { parts.text }
+
+  package init(_ parts: [QuestionPart], after start: Int, upTo end: Int, at replica: ReplicaID) {
+    self.parts = parts
+    self.replica = replica
     (self.start, followUpStart, self.end) = (start, start, end)
   }
 
@@ -48,7 +51,7 @@ package struct AskedQuestion: Hashable, Sendable {
   func followed(by next: AskedQuestion) -> AskedQuestion {
     var copy: AskedQuestion = self
     if isAnswered { copy.followUpStart = next.start }
-    copy.words = [words, next.words].filter { !$0.isEmpty }.joined(separator: Self.separator)
+    copy.parts += next.parts
     (copy.end, copy.client, copy.isAnswered) = (next.end, next.client ?? client, false)
     copy.setUp += next.setUp
     copy.isTakenBackWhole = isTakenBackWhole || next.isTakenBackWhole

@@ -25,8 +25,23 @@ extension Branch {
       && !reservedNames.contains(text.lowercased())
   }
 
-  /// The start of the name of a branch that goes on without a command, as in `no-crash-R0`.
-  package static let takenBackPrefix: String = "no-"
+  /// The name for a branch that is about to be built.
+  package enum Naming: Sendable {
+    case chosen(String)
+    /// The default name of a branch that goes on without a command, as in `no-crash-R0`.
+    case without(Command)
+
+    static let takenBackPrefix: String = "no-"
+
+    var text: String {
+      switch self {
+      case .chosen(let name): name
+      case .without(let command): Self.takenBackPrefix + command.branchName
+      }
+    }
+
+    var isDefault: Bool { if case .without = self { true } else { false } }
+  }
 
   private static func isDigit(_ scalar: Unicode.Scalar) -> Bool {
     scalar.properties.generalCategory == .decimalNumber
@@ -46,33 +61,6 @@ extension Branch {
     case .nonspacingMark, .spacingMark: true
     default: false
     }
-  }
-}
-
-extension History {
-  /// Returns whether the program has named a branch, and not the user or a lesson.
-  package func hasDefaultName(_ index: Int) -> Bool {
-    let branch: Branch = branches[index]
-    guard let parent = branch.parent, let first = branch.actions.first else {
-      return branch.name == "main"
-    }
-    // A suffix such as `-2` may have replaced the end of a long name.
-    var stem: Substring = branch.name[...]
-    while stem.last?.isNumber == true { stem.removeLast() }
-    stem = stem.last == "-" ? stem.dropLast() : branch.name[...]
-    func matches(_ name: String) -> Bool {
-      name == branch.name || name == stem
-        || branch.name.count == Branch.maxNameLength && name.hasPrefix(stem)
-    }
-    guard branch.name.hasPrefix(Branch.takenBackPrefix) else { return matches(first.branchName) }
-    // The command that was taken back is on the parent, or on another branch from the same step.
-    return
-      ([branches[parent]]
-      + branches.filter { $0.parent == parent && $0.forkStep == branch.forkStep }).contains {
-        $0.actions[(branch.forkStep - $0.forkStep)...].contains {
-          $0 != .step && matches(Branch.takenBackPrefix + $0.branchName)
-        }
-      } || matches(first.branchName)
   }
 }
 

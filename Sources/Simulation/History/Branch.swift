@@ -9,6 +9,9 @@ public struct Branch: Sendable {
   public let id: Int
   /// The branch's unique name.
   public internal(set) var name: String
+
+  /// Whether the program has derived the name from a command, so that it says nothing new.
+  package internal(set) var hasDefaultName: Bool = true
   /// The index of the branch from which this one forked; nil for the root branch.
   public internal(set) var parent: Int?
   /// The last step that this branch shares with its parent.

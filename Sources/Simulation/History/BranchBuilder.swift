@@ -9,7 +9,7 @@ package struct BranchBuilder: Sendable {
 
   private let commands: [Command]
   private let notes: [StepNote]
-  private let name: String?
+  private let name: Branch.Naming?
   private let initialBranchCount: Int
   /// The step at which each command started.
   private var commandStartSteps: [Int] = []
@@ -40,7 +40,7 @@ package struct BranchBuilder: Sendable {
   ///
   /// The new branch's name gets a numeric suffix if it is already in use; nil keeps the default.
   package init(
-    _ commands: [Command], notes: [StepNote] = [], named name: String?, from step: Int,
+    _ commands: [Command], notes: [StepNote] = [], named name: Branch.Naming?, from step: Int,
     of history: History
   ) {
     (self.history, initialBranchCount) = (history, history.branches.count)
@@ -66,8 +66,8 @@ package struct BranchBuilder: Sendable {
     }
     addNotes()
     if hasBranched, let name {
-      let uniqueName: String = history.branchLookup.uniqueName(name)
-      try history.renameCurrentBranch(to: uniqueName)
+      let uniqueName: String = history.branchLookup.uniqueName(name.text)
+      try history.renameCurrentBranch(to: uniqueName, isDefault: name.isDefault)
     }
     return true
   }
@@ -109,7 +109,7 @@ extension History {
   /// Returns the history on a new branch, which leaves this one at an earlier step.
   ///
   /// The branch begins with a wait of microseconds, of a length that no other branch has there.
-  package func forked(at step: Int, named name: String?) throws(CommandError) -> History {
+  package func forked(at step: Int, named name: Branch.Naming?) throws(CommandError) -> History {
     var copy: History = self
     for microseconds in 1...(branches.count + 1) where copy.branches.count == branches.count {
       var builder: BranchBuilder = BranchBuilder(

@@ -4,7 +4,7 @@ internal import PBFT
 extension History {
   // MARK: Branches
 
-  mutating func renameCurrentBranch(to name: String) throws(CommandError) {
+  mutating func renameCurrentBranch(to name: String, isDefault: Bool = false) throws(CommandError) {
     guard Branch.isValidName(name) else {
       throw CommandError(
         "\(name) is not a valid branch name",
@@ -17,6 +17,7 @@ extension History {
     let oldName = branches[branch].name
     if name == oldName { return }
     branches[branch].name = name
+    branches[branch].hasDefaultName = isDefault
     branchLookup.rename(oldName, to: name, at: branch)
   }
 

@@ -19,7 +19,7 @@ extension History {
   package var recordedQuestions: [RecordedQuestion] {
     branches.indices.flatMap { index in
       branches[index].questions.filter { question in
-        !question.words.isEmpty
+        !question.parts.isEmpty
           && (question.isAnswered
             || question == branches[index].questions.last
               && !recordedActions(of: index, after: question.end, upTo: branches[index].end)
@@ -56,7 +56,7 @@ extension History {
       return
     }
     guard let last = lastQuestion(where: { $0.end <= next.start }), last.start >= firstStep,
-      !last.words.isEmpty, recordedCommands(after: last.end, upTo: next.start).isEmpty
+      !last.parts.isEmpty, recordedCommands(after: last.end, upTo: next.start).isEmpty
     else { return store(next) }
     let isSimultaneous: Bool =
       !last.isAnswered && !last.opensSession
@@ -70,10 +70,7 @@ extension History {
   /// Stores a question of the current branch, in place of any that ends at the same step.
   package mutating func store(_ question: AskedQuestion) {
     var question: AskedQuestion = question
-    let maxScalars: Int = AskedQuestion.maxTextLength / 4
-    if question.words.unicodeScalars.count > maxScalars {
-      question.words = String(question.words.unicodeScalars.prefix(maxScalars - 3)) + "..."
-    }
+    question.parts = question.parts.shortened(to: AskedQuestion.maxTextLength / 4)
     let owner: Int = indexOfBranch(storing: question.end)
     let first: Int = branches[owner].questions.partitionPoint { $0.end >= question.end }
     let last: Int = branches[owner].questions.partitionPoint { $0.end > question.end }
@@ -87,7 +84,7 @@ extension History {
       let shared = lastQuestion(
         on: index, where: { $0.end <= forkStep && $0.start == question.start })
     else { return question.words }
-    return String(question.words.dropFirst(shared.words.count + AskedQuestion.separator.count))
+    return Array(question.parts.dropFirst(shared.parts.count)).text
   }
 
   private func lastQuestion(on index: Int? = nil, where isMatch: (AskedQuestion) -> Bool)

@@ -71,10 +71,9 @@ struct EventLoop {
     do throws(ConsoleError) {
       var console = try preferences.makeConsole()
       model.preferences.glyphs = preferences.glyphs(of: console)
-      model.applyPreferences(preferences.displayPreferences)
       if let notice = preferences.settingsErrorNotice {
         let earlierError = model.notice.flatMap { $0.isError ? $0.text + "; " : nil } ?? ""
-        model.showFileError(earlierError + notice, isQuoting: true)
+        model.showFileError(earlierError + notice)
       }
       model.workQueue.runsWorkInSlices = true
       let reason = runUntilQuit(&console)

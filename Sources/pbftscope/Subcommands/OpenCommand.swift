@@ -68,9 +68,7 @@ struct OpenCommand: ParsableCommand {
         "`\(plainCommand)`, `pbftscope run \(scenarioArgument) --plain` or `pbftscope shot \(scenarioArgument)`"
       )
     }
-    var model = Model(
-      history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
-    model.workQueue.runsWorkInSlices = !preferences.isPlain
+    var model = preferences.makeModel(of: loadedRun)
     model.listParts(of: loadedRun)
     model.restoreScreen(of: loadedRun)
     let stateFolder = historyOptions.journal ? StateFolder() : nil

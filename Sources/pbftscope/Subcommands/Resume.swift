@@ -75,11 +75,9 @@ struct Resume: ParsableCommand {
         "`\(plainTextModeCommand)` or `pbftscope run \(shellQuoted(journalFile.path)) --plain`")
     }
     let loadedRun = recoveredSession.loadedRun
-    var model = Model(
-      history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
-    let quit: String = preferences.isPlain ? "`quit`" : "quit with q"
+    var model = preferences.makeModel(of: loadedRun)
+    let quit: String = preferences.isPlain ? "`quit`" : "quit with \(model.keys.name(of: .quit))"
     model.showNotice("resumed the last session; you can \(quit) and resume it again")
-    model.workQueue.runsWorkInSlices = !preferences.isPlain
     model.listParts(of: loadedRun)
     model.restoreScreen(of: loadedRun)
     folder.prune()

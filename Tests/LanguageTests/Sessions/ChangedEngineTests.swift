@@ -56,10 +56,13 @@ import Testing
 
   @Test func `a question stays with its commands when the replay has more steps`() throws {
     var history = try play("world without=reconnect\ncut R1<>R2\nheal\nrun 1s\ncrash R1\n")
-    history.store(AskedQuestion("\"down\" # é", after: 3, upTo: 4, at: ReplicaID(1)))
+    history.store(
+      AskedQuestion([QuestionPart("\"down\" # é", .clause)], after: 3, upTo: 4, at: ReplicaID(1)))
     let loaded = try SessionReader.read(sessionText(history, settings: "")).history
     #expect(
-      loaded.currentQuestion == AskedQuestion("\"down\" # é", after: 5, upTo: 6, at: ReplicaID(1)))
+      loaded.currentQuestion
+        == AskedQuestion(
+          [QuestionPart("\"down\" # é", .clause)], after: 5, upTo: 6, at: ReplicaID(1)))
   }
 
   @Test

@@ -171,19 +171,26 @@ import Testing
     driver.model.toggleTour()
     driver.command("run 1s")
     #expect(driver.text.containsWords("press Z to crash the primary"))
-    let keyMap = driver.model.keys
-    #expect(
-      keyMap.replacingKeyNames("at n = 1, n = 2; n sends a new request")
-        == "at n = 1, n = 2; N sends a new request"
-    )
-    #expect(
-      keyMap.replacingKeyNames(driver.model.hint(.request)) == "press N to send a new request")
-    #expect(KeyMap.standard.replacingKeyNames("n sends") == "n sends")
+    #expect(driver.model.hint(.request) == "press N to send a new request")
+  }
+
+  @Test func `a user's text that looks like a hint keeps its letters`() throws {
+    var driver = try driver("key n down\nkey N request")
+    driver.command("note \"first; n is four\"")
+    driver.command("note \"second\"")
+    driver.expect("replaced the note \"first; n is four\"")
+  }
+
+  @Test func `a hint names an action without a key as it is typed`() throws {
+    var driver = try driver("key Ctrl-R step")
+    #expect(driver.model.keys.name(of: .startOver) == ":new-session")
+    driver.type(":new-session")
+    #expect(driver.press(.enter) == .startOver)
   }
 
   @Test func `custom key bindings work in the What if menu`() throws {
     var driver = try driver("key : step\nkey F9 cmd\nkey n down\nkey N request")
-    #expect(driver.model.keys.replacingKeyNames(driver.model.hint(.hints)) == "F9 hint for help")
+    #expect(driver.model.hint(.hints) == "F9 hint for help")
     driver.press(.character("b"))
     driver.type("n")
     #expect(driver.menu?.selectedItemIndex == 1 && driver.shows("Tab: edit"))

@@ -19,7 +19,9 @@ enum ClusterAction: TabAction {
     switch self {
     case .moveInLog(let direction): Self.moveInLog(direction, &context)
     case .swapDiagram where context.display.isZoomed:
-      context.showError("a zoomed pane has no other picture; press z to zoom out")
+      context.showError(
+        "a zoomed pane has no other picture; press \(context.scene.keys.name(of: .togglePaneZoom)) to zoom out"
+      )
     case .swapDiagram:
       let layout: ClusterLayout = ClusterDrawing(scene: context.scene).clusterLayout(
         context.layout.tabContent)
@@ -56,7 +58,9 @@ extension ActionContext {
   mutating func selectCell(_ n: SequenceNumber, at id: ReplicaID) {
     cursor.select(id)
     cursor.sequence = n
-    notice = Notice("\(n.label) selected; y explains it, Q shows its votes, Esc follows the run")
+    notice = Notice(
+      "\(n.label) selected; \(scene.keys.name(of: .explainProgress)) explains it, \(scene.keys.name(of: .showTab(.quorums))) shows its votes, Esc follows the run"
+    )
   }
 }
 
@@ -145,7 +149,7 @@ extension ClusterTab {
       context.showError(
         maxOffset == 0
           ? "all recent events at \(id) are already on the screen"
-          : "the card lists only recent events at \(id); L shows the full history in the Ladder tab"
+          : "the card lists only recent events at \(id); \(context.scene.keys.name(of: .showTab(.ladder))) shows the full history in the Ladder tab"
       )
     } else {
       logScroll =

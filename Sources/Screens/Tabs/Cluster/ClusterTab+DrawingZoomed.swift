@@ -88,7 +88,8 @@ extension ClusterDrawing {
       region, title: title, lines: glyphs.heavyLines, style: Style(.focus),
       ellipsis: glyphs.ellipsis)
     buffer.put(
-      [Span(" z: zoom out ", .label)], endingAt: region.endX - 2, y: region.endY - 1,
+      [Span(" \(scene.keys.name(of: .togglePaneZoom)): zoom out ", .label)],
+      endingAt: region.endX - 2, y: region.endY - 1,
       maxWidth: max(region.columns - 4, 0))
     return innerRegion
   }

@@ -29,7 +29,9 @@ struct ClusterTab: TabDefinition {
   ]
 
   static let listsMessages: Bool = true
-  static let messageSelectionHint: String = "press ↓ to select one, or \\ for a cell"
+  static func messageSelectionHint(_ keys: KeyMap) -> String {
+    "press ↓ to select one, or \\ for a cell"
+  }
 
   func selection(in scene: Scene) -> SelectedItem { scene.selectedReplicaOrMessage }
 

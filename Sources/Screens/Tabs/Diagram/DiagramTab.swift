@@ -49,8 +49,9 @@ struct DiagramTab: TabDefinition {
   }
 
   static let listsMessages: Bool = true
-  static let messageSelectionHint: String =
+  static func messageSelectionHint(_ keys: KeyMap) -> String {
     "click an arrow, or press Tab until the messages are listed"
+  }
 
   func selection(in scene: Scene) -> SelectedItem { scene.selectedReplicaOrMessage }
 

@@ -33,7 +33,8 @@ extension LadderTab {
           ? "still loading rows"
           : rowLoader.filter.isActive
             ? "no row matches; / changes the filter"
-            : "nothing has happened yet; press n to send a request")
+            : "nothing has happened yet; press \(context.scene.keys.name(of: .sendRequest)) to send a request"
+      )
     }
     // If no row is selected, pressing ↑ selects the newest row.
     let targetIndex: Int =

@@ -47,7 +47,7 @@ struct LadderDrawing: ClickableDrawing {
         ? "searching for matching rows \(glyphs.ellipsis)"
         : tab.rowLoader.filter.isActive
           ? "no matching rows up to this step"
-          : scene.keys.replacingKeyNames("nothing has been sent yet; press n to send a request")
+          : "nothing has been sent yet; press \(scene.keys.name(of: .sendRequest)) to send a request"
       buffer.put(
         placeholder, at: Position(x: layout.rowsRegion.x + 9, y: layout.rowsRegion.y + 1),
         style: .muted,

@@ -29,7 +29,7 @@ struct LadderTab: TabDefinition {
   static let plainModeCommands: [TabQuery] = []
 
   static let listsMessages: Bool = true
-  static let messageSelectionHint: String = "press ↑ to select one"
+  static func messageSelectionHint(_ keys: KeyMap) -> String { "press ↑ to select one" }
 
   func selection(in scene: Scene) -> SelectedItem {
     guard scene.selectedInFlightMessage == nil, let row = rowLoader.selectedRow else {

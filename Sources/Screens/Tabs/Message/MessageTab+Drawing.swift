@@ -65,8 +65,7 @@ struct MessageDrawing: ClickableDrawing {
         [Span("No message has been sent yet.", Style(.label, .bold))],
         [
           Span(
-            scene.keys.replacingKeyNames(
-              "Press n to send a request. Press \(scene.asciiIfNeeded("→")) to step forward.")
+            "Press \(scene.keys.name(of: .sendRequest)) to send a request. Press \(scene.asciiIfNeeded("→")) to step forward."
           )
         ],
       ]
@@ -76,9 +75,7 @@ struct MessageDrawing: ClickableDrawing {
         [Span("#\(id) has not been sent on this branch.", Style(.label, .bold))],
         [
           Span(
-            scene.keys.replacingKeyNames(
-              "\(scene.asciiIfNeeded("→")) steps forward, o switches branch, M or Esc returns to other messages."
-            )
+            "\(scene.asciiIfNeeded("→")) steps forward, \(scene.keys.name(of: .nextBranch)) switches branch, \(scene.keys.name(of: .showTab(.message))) or Esc returns to other messages."
           )
         ],
       ]

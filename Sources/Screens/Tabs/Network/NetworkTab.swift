@@ -35,7 +35,7 @@ struct NetworkTab: TabDefinition {
   ]
 
   static let listsMessages: Bool = true
-  static let messageSelectionHint: String = "press ↓ to select one"
+  static func messageSelectionHint(_ keys: KeyMap) -> String { "press ↓ to select one" }
 
   func selection(in scene: Scene) -> SelectedItem {
     guard let selectedLink, scene.cursor.focus == .replicas else {

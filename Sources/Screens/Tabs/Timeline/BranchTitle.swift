@@ -8,13 +8,13 @@ extension SharedState {
   /// The result is nil if the branch has only the name that the program made up for it.
   func words(forBranch index: Int) -> String? {
     let branch: Branch = history.branches[index]
-    guard history.hasDefaultName(index) else { return branch.name }
+    guard branch.hasDefaultName else { return branch.name }
     func lastStop(on index: Int?) -> Int? {
       lesson?.reachedStops.filter { $0.branch == index }.map(\.step).max()
     }
     let stop: Int? = lastStop(on: index)
     let asked: [AskedQuestion] = branch.questions.filter {
-      !$0.words.isEmpty && ($0.opensSession || $0.start >= stop ?? 0)
+      !$0.parts.isEmpty && ($0.opensSession || $0.start >= stop ?? 0)
     }
     // While an answer plays, the branch stands for that question and not for a later one.
     let playedStep: Int? = index == history.branch ? teachingAids.answer?.stops[0].step : nil

@@ -199,7 +199,7 @@ struct TimelineDrawing: ClickableDrawing {
     let questions: [AskedQuestion] = zip(
       branch.questions, branch.questions.dropFirst().map(\.start) + [.max]
     )
-    .filter { !$0.words.isEmpty && $0.start != $1 }.map(\.0)
+    .filter { !$0.parts.isEmpty && $0.start != $1 }.map(\.0)
     for note in history.notes(along: history.path(of: index)) {
       let style = note.step == history.step ? Style(.lesson) : .plain
       lines.append([

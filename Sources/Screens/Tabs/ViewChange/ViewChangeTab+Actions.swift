@@ -125,7 +125,8 @@ extension ViewChangeTab {
       return context.showError(
         table.hasBegun
           ? "this view change has no message to select"
-          : "no view change has started; press f to expire a timer and start one")
+          : "no view change has started; press \(context.scene.keys.name(of: .fireTimer)) to expire a timer and start one"
+      )
     }
     guard let currentIndex = selectedItem(in: table).flatMap(items.firstIndex) else {
       return choose(

@@ -30,7 +30,7 @@ struct ViewChangeTab: TabDefinition {
   static let shortDescription: String =
     "timers, VIEW-CHANGE messages, and what the new primary re-proposes"
   static let requiresPBFT: Bool = true
-  static let messageSelectionHint: String = "press ↓ to select one"
+  static func messageSelectionHint(_ keys: KeyMap) -> String { "press ↓ to select one" }
 
   static let keys: [KeyBinding] = [
     keyBinding(
