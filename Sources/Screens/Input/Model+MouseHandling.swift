@@ -14,8 +14,8 @@ extension Model {
     case (.left, .press): return click(mouseEvent.position)
     case (.right, .press): openActionsMenu(at: mouseEvent.position)
     case (.left, .drag) where playback.isScrubbing: dragTimeline(to: mouseEvent.position)
-    case (.wheelUp, .press): handleWheel(.up, at: mouseEvent.position)
-    case (.wheelDown, .press): handleWheel(.down, at: mouseEvent.position)
+    case (.wheelUp, .press): handleWheel(by: -1, at: mouseEvent.position)
+    case (.wheelDown, .press): handleWheel(by: 1, at: mouseEvent.position)
     default: break
     }
     return .none
@@ -80,21 +80,22 @@ extension Model {
 /// The mouse wheel scrolls the open window, if there is one, and otherwise the timeline or tab
 /// under the pointer.
 extension Model {
-  mutating func handleWheel(_ key: Key, at position: Position) {
+  private mutating func handleWheel(by distance: Int, at position: Position) {
     notice = nil
     if isTabCovered {
-      _ = updateWindow { $0.handleWheel(isUp: key == .up, &$1) }
+      _ = updateWindow { $0.handleWheel(by: distance, &$1) }
       return
     }
     guard display.meetsMinimumSize else { return }
     if openOutcome != nil { leaveAnswer() }
-    let distance = key == .up ? -1 : 1
     if ScreenLayout(display.size).timeline.contains(position) {
       return moveOnTimelineBar(by: distance)
     }
     guard BodyLayout(Scene(self)).tabArea.contains(position) else { return }
     var isHandled: Bool = false
     withContext { isHandled = $0.tabs[$0.tab].handleWheel(by: distance, at: position, &$1) }
-    if !isHandled, let action = keys.action(for: key, on: tab) { _ = perform(action) }
+    // The arrows cannot be rebound, so the key table gives the action that moves in this tab.
+    let action = KeyMap.standard.action(for: distance < 0 ? .up : .down, on: tab)
+    if !isHandled, let action { _ = perform(action) }
   }
 }

@@ -64,7 +64,7 @@ struct PartsWindow: ListWindow {
     let entries: [PartList.Entry] = context.scene.parts.entries
     let number: Int = selectedItemIndex + 1
     switch key {
-    case .enter: context.request(.parts(.play(number)))
+    case .enter: chooseSelectedItem(&context)
     case .character("x"), .delete: context.request(.parts(.delete(number)))
     case .character("U"): context.request(.parts(.undo))
     case .character("<"), .character(">"):
@@ -80,9 +80,15 @@ struct PartsWindow: ListWindow {
     return true
   }
 
+  func chooseSelectedItem(_ context: inout ActionContext) {
+    let number = selectedItemIndex + 1
+    guard let editor else { return context.request(.parts(.play(number))) }
+    context.request(.parts(.rename(number, editor.text)))
+  }
+
   mutating func click(line: Int, _ context: inout ActionContext) {
     if line == selectedItemIndex || editor != nil {
-      _ = handle(.enter, &context)
+      chooseSelectedItem(&context)
     } else {
       selectedItemIndex = line
     }
@@ -92,7 +98,7 @@ struct PartsWindow: ListWindow {
     defer { replacesTitle = false }
     switch key {
     case .escape: editor = nil
-    case .enter: context.request(.parts(.rename(selectedItemIndex + 1, editor?.text ?? "")))
+    case .enter: chooseSelectedItem(&context)
     case .character(let character):
       if replacesTitle { editor = LineEditor() }
       let length: Int = (editor?.text.utf8.count ?? 0) + character.utf8.count

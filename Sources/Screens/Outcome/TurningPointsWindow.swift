@@ -55,24 +55,31 @@ struct TurningPointsWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    guard key == .enter || key == .left else {
-      return moveSelection(key, among: rows.count, &context)
+    switch key {
+    case .enter: chooseSelectedItem(&context)
+    case .left: go(to: nil, &context)
+    default: return moveSelection(key, among: rows.count, &context)
     }
-    let index: Int = key == .left ? points.count : selectedItemIndex - remedyRowCount - 1
-    if index == -1 {
-      context.request(.playAnswer(question: nil))
-      return true
-    }
-    guard index >= 0 else {
+    return true
+  }
+
+  func chooseSelectedItem(_ context: inout ActionContext) {
+    if selectedItemIndex < remedyRowCount {
       context.request(.applyAndClose(remedy), .action(.outcome))
-      return true
+    } else if selectedItemIndex == remedyRowCount {
+      context.request(.playAnswer(question: nil))
+    } else {
+      let point = points.dropFirst(selectedItemIndex - remedyRowCount - 1).first
+      go(to: point?.event, &context)
     }
-    let event: TraceEvent? = index < points.count ? points[index].event : nil
+  }
+
+  /// Goes to an event or, for nil, back to the question.
+  private func go(to event: TraceEvent?, _ context: inout ActionContext) {
     if case .replica(let id)? = event?.kind.participant ?? event?.kind.recipient {
       context.cursor.select(id)
     }
     context.request(
       .closeWindow, .historyCommand(.goTo(step: event?.step ?? questionStep, branch: nil)))
-    return true
   }
 }

@@ -20,8 +20,12 @@ struct MoreClientsWindow: ListWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     guard key == .enter else { return false }
-    context.request(.closeWindow, .eventLoopEffect(.askInNewSession(session)))
+    chooseSelectedItem(&context)
     return true
+  }
+
+  func chooseSelectedItem(_ context: inout ActionContext) {
+    context.request(.closeWindow, .eventLoopEffect(.askInNewSession(session)))
   }
 }
 

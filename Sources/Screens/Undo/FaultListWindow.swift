@@ -34,12 +34,18 @@ struct FaultListWindow: ListWindow {
     guard key == .enter || key == .backspace else { return false }
     if key == .backspace, hasSearched {
       context.showError("the search is empty")
-    } else if matchingFaults.indices.contains(selectedItemIndex) {
+    } else {
+      chooseSelectedItem(&context)
+    }
+    return true
+  }
+
+  func chooseSelectedItem(_ context: inout ActionContext) {
+    if matchingFaults.indices.contains(selectedItemIndex) {
       context.request(.search(.replayWithoutCommand(step: matchingFaults[selectedItemIndex].step)))
     } else {
       context.showError("nothing matches the search")
     }
-    return true
   }
 
   /// Returns the window's contents: the list of faults, and the command that removes the selected

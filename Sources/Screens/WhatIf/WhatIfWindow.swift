@@ -135,13 +135,8 @@ struct WhatIfWindow: ListWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     if case .character = key {} else { leadingDigit = nil }
-    if case .toggle(let group) = selectedItem?.effect, [.enter, .left, .right].contains(key) {
-      let opens: Bool = key == .enter ? !listing.openGroups.contains(group) : key == .right
-      if opens == listing.openGroups.contains(group) {
-        context.showError("this group is already \(opens ? "open" : "closed")")
-      }
-      if opens { listing.openGroups.insert(group) } else { listing.openGroups.remove(group) }
-      needsSearch = true
+    if case .toggle(let group) = selectedItem?.effect, key == .left || key == .right {
+      set(group, isOpen: key == .right, &context)
       return true
     }
     switch key {
@@ -156,10 +151,29 @@ struct WhatIfWindow: ListWindow {
     case .backTab: context.showError("this entry has no other field")
     case .tab, .character(":"):
       context.request(.openPrompt(selectedItem?.commands.first?.text ?? plan?.lines.first ?? ""))
-    case .enter: apply(&context)
+    case .enter: chooseSelectedItem(&context)
     default: return moveSelection(key, among: items.count, &context)
     }
     return true
+  }
+
+  mutating func chooseSelectedItem(_ context: inout ActionContext) {
+    leadingDigit = nil
+    guard case .toggle(let group) = selectedItem?.effect else { return apply(&context) }
+    set(group, isOpen: !listing.openGroups.contains(group), &context)
+  }
+
+  mutating func handleWheel(by distance: Int, _ context: inout ActionContext) {
+    leadingDigit = nil
+    moveSelection(by: distance, among: items.count, &context)
+  }
+
+  private mutating func set(_ group: MenuItem.Group, isOpen: Bool, _ context: inout ActionContext) {
+    if isOpen == listing.openGroups.contains(group) {
+      context.showError("this group is already \(isOpen ? "open" : "closed")")
+    }
+    if isOpen { listing.openGroups.insert(group) } else { listing.openGroups.remove(group) }
+    needsSearch = true
   }
 
   private mutating func type(_ character: Character, _ context: inout ActionContext) {

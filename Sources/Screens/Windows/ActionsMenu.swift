@@ -39,10 +39,8 @@ struct ActionsMenu: ListWindow {
   }
 
   mutating func click(line: Int, _ context: inout ActionContext) {
-    let menuActions: [OfferedAction] = availableActions(in: context.world)
-    if menuActions.indices.contains(line) {
-      context.request(.closeWindow, .action(menuActions[line].action))
-    }
+    selectedItemIndex = line
+    chooseSelectedItem(&context)
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
@@ -53,7 +51,7 @@ struct ActionsMenu: ListWindow {
       if newFilter.text != filter?.text { selectedItemIndex = 0 }
       filter = newFilter
     } else if keys.defaultKey(key) == .enter {
-      click(line: selectedItemIndex, &context)
+      chooseSelectedItem(&context)
     } else if !moveSelection(
       keys.defaultKey(key), among: availableActions(in: context.world).count, &context)
     {
@@ -63,6 +61,13 @@ struct ActionsMenu: ListWindow {
       context.request(.closeWindow, .action(action))
     }
     return true
+  }
+
+  func chooseSelectedItem(_ context: inout ActionContext) {
+    let menuActions: [OfferedAction] = availableActions(in: context.world)
+    if menuActions.indices.contains(selectedItemIndex) {
+      context.request(.closeWindow, .action(menuActions[selectedItemIndex].action))
+    }
   }
 
   func listContent(in scene: Scene) -> ListContent {

@@ -30,9 +30,6 @@ struct BranchComparisonWindow: Window {
       context.showError("there is no third branch to compare with")
     case .home where stepsAfterFork == 0: context.showError("the two branches split at this step")
     case .end where stepsAfterFork == nil: context.showError("neither branch has a later step")
-    case .pageUp where scrollOffset == 0: context.showError("this is the start of the text")
-    case .pageDown where scrollOffset >= maxScrollOffset(of: currentComparison, in: context.scene):
-      context.showError("this is the end of the text")
     case .up: otherBranch = adjacentBranch(in: history, by: -1)
     case .down, .character("j"): otherBranch = adjacentBranch(in: history, by: 1)
     case .left:
@@ -45,8 +42,8 @@ struct BranchComparisonWindow: Window {
       self.stepsAfterFork = steps >= maxStepsAfterFork ? nil : steps
     case .home: self.stepsAfterFork = 0
     case .end: self.stepsAfterFork = nil
-    case .pageUp: scrollOffset = max(scrollOffset - 5, 0)
-    case .pageDown: scrollOffset += 5
+    case .pageUp: scroll(pages: -1, &context)
+    case .pageDown: scroll(pages: 1, &context)
     case .enter:
       let destination = currentComparison.right
       context.request(
@@ -65,8 +62,17 @@ struct BranchComparisonWindow: Window {
   /// Scrolls the window, as Page Up and Page Down do.
   ///
   /// The wheel must not act as the arrow keys here, because those select another branch.
-  mutating func handleWheel(isUp: Bool, _ context: inout ActionContext) {
-    _ = handle(isUp ? .pageUp : .pageDown, &context)
+  mutating func handleWheel(by distance: Int, _ context: inout ActionContext) {
+    scroll(pages: distance, &context)
+  }
+
+  private mutating func scroll(pages: Int, _ context: inout ActionContext) {
+    let maxOffset = maxScrollOffset(of: comparison(in: context.history), in: context.scene)
+    if pages < 0, scrollOffset == 0 { return context.showError("this is the start of the text") }
+    if pages > 0, scrollOffset >= maxOffset {
+      return context.showError("this is the end of the text")
+    }
+    scrollOffset = max(scrollOffset + 5 * pages, 0)
   }
 
   mutating func refresh(from model: Model) -> Bool {

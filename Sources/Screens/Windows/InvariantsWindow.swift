@@ -14,17 +14,21 @@ struct InvariantsWindow: ListWindow {
   mutating func click(line: Int, _ context: inout ActionContext) { selectedItemIndex = line }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let invariants: [Invariant] = context.world.invariants
     guard key == .left || key == .enter else {
-      return moveSelection(key, among: invariants.count, &context)
+      return moveSelection(key, among: context.world.invariants.count, &context)
     }
+    chooseSelectedItem(&context)
+    return true
+  }
+
+  func chooseSelectedItem(_ context: inout ActionContext) {
+    let invariants: [Invariant] = context.world.invariants
     let invariant: Invariant = invariants[min(selectedItemIndex, invariants.count - 1)]
     if let earliestViolation = firstViolation(invariant, in: context.scene) {
       context.request(.historyCommand(.goTo(step: earliestViolation.step, branch: nil)))
     } else {
       context.notice = Notice("\(invariant.name) has not been violated up to this step")
     }
-    return true
   }
 
   /// Returns the window's content: the list of invariants and the details of the selected one.

@@ -30,20 +30,27 @@ struct JumpWindow: ListWindow {
   mutating func click(line: Int, _ context: inout ActionContext) { selectedItemIndex = line }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let (items, history): ([JumpWindowItem], History) = (
-      items(in: context.scene), context.history
-    )
-    selectedItemIndex = min(selectedItemIndex, items.count - 1)
-    guard [.left, .right, .enter].contains(key) else {
-      return moveSelection(key, among: items.count, &context)
+    let count = items(in: context.scene).count
+    selectedItemIndex = min(selectedItemIndex, count - 1)
+    switch key {
+    case .enter, .right: chooseSelectedItem(&context)
+    case .left: jump(isBackwards: true, &context)
+    default: return moveSelection(key, among: count, &context)
     }
-    switch items[selectedItemIndex] {
-    case .lessonStop where key == .left: context.request(.goToPreviousLessonStop)
+    return true
+  }
+
+  func chooseSelectedItem(_ context: inout ActionContext) { jump(isBackwards: false, &context) }
+
+  private func jump(isBackwards: Bool, _ context: inout ActionContext) {
+    let history = context.history
+    switch items(in: context.scene)[selectedItemIndex] {
+    case .lessonStop where isBackwards: context.request(.goToPreviousLessonStop)
     case .lessonStop(let lessonStopIndex):
       context.request(.closeWindow, .goToLessonStop(lessonStopIndex))
     case .eventKind(let target):
-      context.request(.action(key == .left ? .previous(target) : .next(target)))
-    case .breakpoint(let condition) where key == .left:
+      context.request(.action(isBackwards ? .previous(target) : .next(target)))
+    case .breakpoint(let condition) where isBackwards:
       context.request(.beginLongRunningCommand(PendingWork(.backUntil(condition), in: history)))
     case .breakpoint:
       let operation: ResumableOperation = ResumableOperation(
@@ -51,7 +58,6 @@ struct JumpWindow: ListWindow {
       context.request(
         .beginLongRunningCommand(PendingWork(.runToBreakpoint, operation, in: history)))
     }
-    return true
   }
 
   /// Returns the window's contents: the list of items and a description of the selected item.

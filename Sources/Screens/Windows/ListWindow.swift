@@ -65,6 +65,8 @@ protocol ListWindow: Window {
   /// The index of the selected item.
   var selectedItemIndex: Int { get set }
   func listContent(in scene: Scene) -> ListContent
+  /// Does what the selected item offers, for Enter and for a click on it.
+  mutating func chooseSelectedItem(_ context: inout ActionContext)
   mutating func click(line: Int, _ context: inout ActionContext)
 }
 
@@ -91,33 +93,39 @@ extension ListWindow {
     }
   }
 
-  /// Selects the clicked item or, if it is already selected, acts as if Enter was pressed.
+  /// Selects the clicked item or, if it is already selected, chooses it.
   ///
   /// `line` counts only the selectable lines.
   mutating func click(line: Int, _ context: inout ActionContext) {
-    if line == selectedItemIndex { _ = handle(.enter, &context) } else { selectedItemIndex = line }
+    if line == selectedItemIndex { chooseSelectedItem(&context) } else { selectedItemIndex = line }
   }
 
   /// Moves the selection among `count` selectable items; returns false if `key` is not a navigation
   /// key.
   mutating func moveSelection(_ key: Key, among count: Int, _ context: inout ActionContext) -> Bool
   {
-    let before: Int = selectedItemIndex
-    switch key {
-    case .up: selectedItemIndex -= 1
-    case .down, .character("j"): selectedItemIndex += 1
-    case .pageUp: selectedItemIndex -= 8
-    case .pageDown: selectedItemIndex += 8
-    case .home: selectedItemIndex = 0
-    case .end: selectedItemIndex = count - 1
-    default: return false
-    }
-    selectedItemIndex = max(min(selectedItemIndex, count - 1), 0)
-    if selectedItemIndex == before {
-      let isUpwards: Bool = [.up, .pageUp, .home].contains(key)
-      context.showError("this is the \(isUpwards ? "start" : "end") of the list")
-    }
+    let wholeList = max(count, selectedItemIndex) + 1
+    let distances: [Key: Int] = [
+      .up: -1, .down: 1, .character("j"): 1, .pageUp: -8, .pageDown: 8, .home: -wholeList,
+      .end: wholeList,
+    ]
+    guard let distance = distances[key] else { return false }
+    moveSelection(by: distance, among: count, &context)
     return true
+  }
+
+  mutating func moveSelection(by distance: Int, among count: Int, _ context: inout ActionContext) {
+    let before = selectedItemIndex
+    selectedItemIndex = max(min(before + distance, count - 1), 0)
+    if selectedItemIndex == before {
+      context.showError("this is the \(distance < 0 ? "start" : "end") of the list")
+    }
+  }
+
+  mutating func handleWheel(by distance: Int, _ context: inout ActionContext) {
+    guard !isEditingFreeText else { return }
+    let lastIndex = listContent(in: context.scene).lines.compactMap(\.itemIndex).max() ?? 0
+    moveSelection(by: distance, among: lastIndex + 1, &context)
   }
 
   /// Formats the commands that a menu item performs, such as `: crash R0`.

@@ -32,21 +32,37 @@ extension ScrollingWindow {
 
   /// Scrolls the window in response to `key`, and returns whether the key was handled.
   ///
-  /// A window that shows the current simulation step ignores Page Up, Page Down and Home, so that
-  /// the user can still move through the history with those keys.
+  /// In a window that shows the current step, Home moves through the history instead. So do Page Up
+  /// and Page Down, if the whole text is visible.
   mutating func scroll(with key: Key, _ context: inout ActionContext) -> Bool {
-    let scrollRowsByKey: [Key: Int] = [
-      .up: -1, .down: 1, .character("j"): 1, .pageUp: -10, .pageDown: 10, .home: -10_000,
-    ]
-    guard let rows = scrollRowsByKey[key], abs(rows) == 1 || !showsCurrentStep else { return false }
-    let region: Region = context.layout.tabArea
-    let maxScroll: Int = windowLayout(region, lines(for: region, context.scene)).maxScroll
-    let offset: Int = min(scrollOffset, maxScroll)
-    scrollOffset = min(max(offset + rows, 0), maxScroll)
+    switch key {
+    case .up: scroll(by: -1, &context)
+    case .down, .character("j"): scroll(by: 1, &context)
+    case .pageUp, .pageDown:
+      if showsCurrentStep, maxScrollOffset(in: context) == 0 { return false }
+      scroll(by: key == .pageUp ? -10 : 10, &context)
+    case .home where !showsCurrentStep: scroll(by: -Int.max, &context)
+    default: return false
+    }
+    return true
+  }
+
+  mutating func handleWheel(by distance: Int, _ context: inout ActionContext) {
+    scroll(by: distance, &context)
+  }
+
+  private mutating func scroll(by rows: Int, _ context: inout ActionContext) {
+    let maxOffset = maxScrollOffset(in: context)
+    let offset = min(scrollOffset, maxOffset)
+    scrollOffset = min(max(offset + rows, 0), maxOffset)
     if scrollOffset == offset {
       context.showError("this is the \(rows < 0 ? "start" : "end") of the text; Esc closes it")
     }
-    return true
+  }
+
+  private func maxScrollOffset(in context: ActionContext) -> Int {
+    let region = context.layout.tabArea
+    return windowLayout(region, lines(for: region, context.scene)).maxScroll
   }
 
   /// Returns the window's region, its wrapped lines, and the maximum scroll offset.

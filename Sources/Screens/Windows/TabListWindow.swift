@@ -25,15 +25,20 @@ struct TabListWindow: ListWindow {
   }
 
   mutating func click(line: Int, _ context: inout ActionContext) {
-    guard let tab = tabs(in: context.scene).dropFirst(line).first else { return }
-    context.request(.closeWindow, .action(.showTab(tab)))
+    selectedItemIndex = line
+    chooseSelectedItem(&context)
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     guard key == .enter else {
       return moveSelection(key, among: tabs(in: context.scene).count, &context)
     }
-    click(line: selectedItemIndex, &context)
+    chooseSelectedItem(&context)
     return true
+  }
+
+  func chooseSelectedItem(_ context: inout ActionContext) {
+    guard let tab = tabs(in: context.scene).dropFirst(selectedItemIndex).first else { return }
+    context.request(.closeWindow, .action(.showTab(tab)))
   }
 }

@@ -50,16 +50,19 @@ struct ValuesWindow: ListWindow {
     case .right:
       context.request(
         .beginLongRunningCommand(PendingWork(.next(.change(selectedExpression)), in: history)))
-    case .enter:
-      context.request(
-        .historyCommand(
-          history.watchExpressions.contains(selectedExpression)
-            ? .watchOff(selectedExpression) : .watch(selectedExpression)))
+    case .enter: chooseSelectedItem(&context)
     default:
       selectedItemIndex = min(selectedItemIndex, expressions.count - 1)
       return moveSelection(key, among: expressions.count, &context)
     }
     return true
+  }
+
+  func chooseSelectedItem(_ context: inout ActionContext) {
+    let expressions = context.scene.historyCache.valuesWindowHistory.watchExpressions
+    guard let selected = expressions.prefix(selectedItemIndex + 1).last else { return }
+    let isWatched = context.history.watchExpressions.contains(selected)
+    context.request(.historyCommand(isWatched ? .watchOff(selected) : .watch(selected)))
   }
 
   /// Returns the window's contents: one row per variable, and the past changes of the selected

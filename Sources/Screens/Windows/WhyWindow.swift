@@ -66,9 +66,17 @@ struct WhyWindow: Window {
       }
     default: return false
     }
-    if key != .enter, cell == before { context.showError("there is nothing further that way") }
+    if key != .enter, cell == before { context.showError(Self.edgeReason) }
     return true
   }
+
+  mutating func handleWheel(by distance: Int, _ context: inout ActionContext) {
+    let before = cell
+    move(down: distance, in: context.scene)
+    if cell == before { context.showError(Self.edgeReason) }
+  }
+
+  private static let edgeReason: String = "there is nothing further that way"
 
   private mutating func move(down: Int = 0, right: Int = 0, in scene: Scene) {
     let sequences: ClosedRange<Int> = scene.world.queryableSequences(at: scene.replica)

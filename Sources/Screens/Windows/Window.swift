@@ -41,7 +41,8 @@ protocol Window: Sendable {
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene)
   /// Handles a key; returns false if the window does not use it.
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool
-  mutating func handleWheel(isUp: Bool, _ context: inout ActionContext)
+  /// Moves up (-1) or down (1).
+  mutating func handleWheel(by distance: Int, _ context: inout ActionContext)
   mutating func click(at position: Position, _ context: inout ActionContext)
   /// Updates the window from the model after every input; returns false if the window should close.
   mutating func refresh(from model: Model) -> Bool
@@ -56,9 +57,6 @@ extension Window {
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool { false }
   func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [] }
   func diagnosisSubject(in scene: Scene) -> Diagnosis.Subject? { nil }
-  mutating func handleWheel(isUp: Bool, _ context: inout ActionContext) {
-    _ = handle(isUp ? .up : .down, &context)
-  }
   mutating func click(at position: Position, _ context: inout ActionContext) {}
   mutating func refresh(from model: Model) -> Bool { true }
 

@@ -36,20 +36,24 @@ struct LadderFilterWindow: ListWindow {
 
   mutating func click(line: Int, _ context: inout ActionContext) {
     selectedItemIndex = line
-    _ = handle(.enter, &context)
+    chooseSelectedItem(&context)
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let allOptions: [LadderFilterOption] = options(in: context.world)
     selectedItemIndex = min(selectedItemIndex, allOptions.count - 1)
     switch key {
-    case .enter, .character(" "): change(allOptions[selectedItemIndex], by: nil, &context)
+    case .enter, .character(" "): chooseSelectedItem(&context)
     case .right: change(allOptions[selectedItemIndex], by: 1, &context)
     case .left: change(allOptions[selectedItemIndex], by: -1, &context)
     case .character("/"): context.request(.closeWindow)
     default: return moveSelection(key, among: allOptions.count, &context)
     }
     return true
+  }
+
+  func chooseSelectedItem(_ context: inout ActionContext) {
+    change(options(in: context.world)[selectedItemIndex], by: nil, &context)
   }
 
   func options(in world: World) -> [LadderFilterOption] {

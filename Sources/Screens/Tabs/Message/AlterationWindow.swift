@@ -17,14 +17,25 @@ struct AlterationWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let items: [AlterationMenuItem] = items(in: context.world)
-    guard [.enter, .tab, .character(":")].contains(key) else {
-      return moveSelection(key, among: items.count, &context)
+    switch key {
+    case .enter: chooseSelectedItem(&context)
+    case .tab, .character(":"):
+      if let command = selectedCommand(in: context.world) {
+        context.request(.openPrompt(command.text))
+      }
+    default: return moveSelection(key, among: items(in: context.world).count, &context)
     }
-    guard items.indices.contains(selectedItemIndex) else { return true }
-    let command: Command = items[selectedItemIndex].command
-    context.request(key == .enter ? .applyAndClose([command]) : .openPrompt(command.text))
     return true
+  }
+
+  func chooseSelectedItem(_ context: inout ActionContext) {
+    if let command = selectedCommand(in: context.world) {
+      context.request(.applyAndClose([command]))
+    }
+  }
+
+  private func selectedCommand(in world: World) -> Command? {
+    items(in: world).dropFirst(selectedItemIndex).first?.command
   }
 
   func listContent(in scene: Scene) -> ListContent {

@@ -111,7 +111,7 @@ struct SettingWindow: ListWindow {
     case .up, .down, .pageUp, .pageDown, .home, .end:
       return moveSelection(key, among: lastLineIndex + 1, &context)
     case .enter:
-      applySelectedValue(&context)
+      chooseSelectedItem(&context)
     case .backspace where acceptsTypedValue:
       if selectedItemIndex == 0 { context.showError("nothing has been typed") }
       selectedItemIndex = 0
@@ -139,7 +139,7 @@ struct SettingWindow: ListWindow {
   }
 
   /// Applies the value on the selected line, or shows why it is invalid.
-  private func applySelectedValue(_ context: inout ActionContext) {
+  func chooseSelectedItem(_ context: inout ActionContext) {
     guard let value = value(onLine: selectedItemIndex) else {
       return context.showError("type a value for \(name) first")
     }
