@@ -110,6 +110,6 @@ extension MirroredTerminal {
     try type(":" + line)
     try press(.enter, "Enter")
     try await waitUntilScreenMatches()
-    #expect(model.overlay == nil, "\(line)")
+    #expect(model.tabTakesKeys, "\(line)")
   }
 }

@@ -77,8 +77,8 @@ import Testing
       case "send":
         newCommands.count == 1 && newCommands.allSatisfy { $0.hasPrefix("request ") }
           && new.isRunning == (new.world.nextEvent != nil) && old.lesson?.taskStopIndex == nil
-      case "play": new.teachingAids.answer?.index == 0
-      case "next" where old.hasSolvedTask && old.teachingAids.answer == nil: effect != .none
+      case "play": new.presentation.answer?.index == 0
+      case "next" where old.hasSolvedTask && old.presentation.answer == nil: effect != .none
       case "next": stop(of: new) != stop(of: old) || new.history.step != old.history.step
       default: new.history.step == old.history.step && new.isRunning == old.isRunning
       }
@@ -86,7 +86,7 @@ import Testing
   }
 
   private static func stop(of model: Model) -> [Int?] {
-    [model.teachingAids.answer?.index, model.lesson?.latestStopIndex(in: model.history)]
+    [model.presentation.answer?.index, model.latestStopIndex]
   }
 
   private static func givesCommand(

@@ -78,7 +78,7 @@ extension ProgramInTerminal {
       #expect(screenAfterEnter.contains("Command"))
       try runningProgram.press(.escape, "Escape")
       try await runningProgram.waitUntilScreenMatches()
-      #expect(runningProgram.model.overlay == nil)
+      #expect(runningProgram.model.tabTakesKeys)
 
       try runningProgram.type("hl")
       try await runningProgram.waitUntilScreenMatches()

@@ -44,7 +44,7 @@ import TmuxSupport
     for round in 1...2 {
       for index in 0..<Int.random(in: 5...20, using: &random) {
         program.type(try #require(actions.randomElement(using: &random)))
-        program.loop?.model.overlay = nil
+        program.loop?.model.returnToTab()
         let history = try #require(program.loop?.model.history)
         guard index % 3 == 0, history.note(at: history.step) == nil else { continue }
         program.type(":note \"\(round).\(index)\"\n")

@@ -97,7 +97,7 @@ extension ProgramInTerminal {
         // Avoid pressing Esc more often than needed. An extra Esc changes nothing on screen, so the
         // test cannot tell when the program has read the key. That Esc might then merge with the
         // next click's escape sequence.
-        while runningProgram.model.tab != .cluster || runningProgram.model.overlay != nil {
+        while runningProgram.model.tab != .cluster || !runningProgram.model.tabTakesKeys {
           try runningProgram.press(.escape, "Escape")
           try await runningProgram.waitUntilScreenMatches()
         }

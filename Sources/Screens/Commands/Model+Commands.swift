@@ -18,7 +18,7 @@ extension Model {
     if reversesUndo(line) { return redo() }
     if reloadsFile(line) {
       // An error is in the file, so there is nothing to correct at the prompt.
-      overlay = nil
+      returnToTab()
       return .reload
     }
     do throws(LanguageError) {
@@ -108,7 +108,7 @@ extension Model {
     case .classroom(let command, _):
       do throws(LanguageError) {
         let effect: UpdateEffect = try execute(command)
-        overlay = nil
+        returnToTab()
         // Outside an exercise, `reset` restarts the current run, unless the start menu is showing.
         guard command == .reset, notice?.isError == true, tab != .start else { return effect }
         notice = nil
@@ -130,7 +130,8 @@ extension Model {
     } else if query == .pendingRequests, shownOutcome?.evidence.isEmpty == false,
       !world.hasWaitingRequest(of: nil)
     {
-      window = OutcomeWindow(showsEvidence: true)
+      presentation.reopenOutcome()
+      window = EvidenceWindow()
     } else {
       window = QueryWindow(query: query)
     }
@@ -143,11 +144,14 @@ extension Model {
     case .command(let command) where command.isPlanned:
       notice = nil
       performPlanned(command)
-      if let notice, notice.isError { (overlay, prompt.rejectionReason) = (.prompt, notice.text) }
+      if let notice, notice.isError {
+        setOverlay(.prompt)
+        prompt.rejectionReason = notice.text
+      }
     case .command(let command):
       begin(typed: PendingWork(command, in: history))
     case .expect(let condition), .expectWithAllRules(let condition):
-      overlay = nil
+      returnToTab()
       do throws(CommandError) {
         notice =
           try world.check(expectation: condition)
@@ -179,7 +183,7 @@ extension Model {
 
   /// Closes the prompt, and performs an action as if its key had been pressed.
   mutating func closePromptAndPerform(_ action: Action) -> UpdateEffect {
-    overlay = nil
+    returnToTab()
     return perform(action)
   }
 
@@ -231,7 +235,7 @@ extension Model {
       playAnswer(toQuestion: number)
       return .none
     case .parts(let command):
-      overlay = nil
+      returnToTab()
       return execute(command)
     case .state(let replica):
       select(replica)
@@ -252,15 +256,17 @@ extension Model {
     case .setOption(.mouse, let isOn):
       if isOn != preferences.capturesMouse { return closePromptAndPerform(.toggleMouse) }
     }
-    (overlay, notice) = (nil, Notice(command.text))
+    showNotice(command.text)
     return .none
   }
 
   private mutating func execute(_ simpleCommand: ScreenCommand.SimpleCommand) -> UpdateEffect {
     switch simpleCommand {
-    case .play where playback.direction == .forwards: overlay = nil
+    case .play where playback.direction == .forwards: returnToTab()
     case .play: return closePromptAndPerform(.runOrPause)
-    case .pause: (overlay, notice, isRunning) = (nil, Notice("paused"), false)
+    case .pause:
+      isRunning = false
+      showNotice("paused")
     case .whereAmI:
       // While a question is unanswered, hide the last two lines. They name the next event and what
       // the cluster is waiting for, which could reveal the answer.
@@ -291,7 +297,7 @@ extension Model {
 
   /// Closes the prompt, and selects a replica.
   mutating func select(_ replica: ReplicaID) {
-    overlay = nil
+    returnToTab()
     selectReplica(replica)
   }
 
@@ -304,7 +310,7 @@ extension Model {
       prompt.rejectionReason = reason
       return
     }
-    overlay = nil
+    returnToTab()
     guard let selectedTab = Tab(tabSelection) else { return }
     guard world.isAvailable(selectedTab) else { return showError(world.pbftOnlyMessage) }
     start(on: selectedTab)

@@ -71,13 +71,14 @@ extension Model {
       guard let line = lines.remainingLines.popFirst() else {
         workQueue.pastedLines = nil
         let lastResult = notice.map { " (last result: \($0.text))" } ?? ""
-        if overlay == nil || isPromptOpen { overlay = nil }
+        if isPromptOpen { returnToTab() }
         notice = Notice("ran \(pluralised(lines.totalLineCount, lines.noun))\(lastResult)")
         return .none
       }
       lines.submittedLineCount += 1
       workQueue.pastedLines = lines
-      (overlay, notice) = (.prompt, nil)
+      setOverlay(.prompt)
+      notice = nil
       prompt.replace(with: line)
       guard line.utf8.count <= Self.maxLineLength else {
         prompt.rejectionReason =
@@ -107,7 +108,7 @@ extension Model {
   /// If several lines were pasted, also reports how many ran and how many were skipped.
   private mutating func reportPasteFailure(_ message: String, at lines: PastedLines) {
     workQueue.pastedLines = nil
-    overlay = .prompt
+    setOverlay(.prompt)
     if prompt.error == nil { prompt.rejectionReason = message }
     let skippedCount = lines.remainingLines.count
     guard lines.totalLineCount > 1 else { return }

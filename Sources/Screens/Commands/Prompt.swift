@@ -152,7 +152,7 @@ extension Model {
   mutating func handlePaletteKey(_ key: Key) -> UpdateEffect {
     let before: Prompt = prompt
     switch key {
-    case .escape: overlay = nil
+    case .escape: returnToTab()
     case .enter: return submitPrompt()
     case .tab: complete()
     case .up: movePaletteSelection(-1)
@@ -238,7 +238,7 @@ extension Model {
     }
     let typedText = Self.addingMissingClosingQuote(TextNormalizer.normalized(prompt.text))
     guard typedText.contains(where: { $0 != " " }) else {
-      overlay = nil
+      returnToTab()
       return .none
     }
     (prompt.error, prompt.rejectionReason) = (nil, nil)

@@ -23,7 +23,7 @@ final class Scene: SharedState {
   let scenarioLibrary: ScenarioLibrary
   /// Cached results of scanning the simulation's history.
   private(set) var historyCache: HistoryLookupCache
-  let openOutcome: OpenOutcome?
+  private(set) var presentation: Presentation
   let glyphs: Glyphs
   /// Whether to highlight the selected replica.
   ///
@@ -91,13 +91,15 @@ final class Scene: SharedState {
       state.cursor, state.teachingAids, state.scenarioLibrary, state.historyCache
     )
     (glyphs, self.highlightsSelectedReplica) = (preferences.glyphs, highlightsSelectedReplica)
-    openOutcome = state.openOutcome
+    presentation = state.presentation
     if let requestLabels { formatter.labelledDigests = requestLabels }
     guard let comparedSimulation else { return }
     (historyCache.messages, historyCache.previousWorld) = (
       comparedSimulation.messages, comparedSimulation.previousWorld
     )
-    (playback.animation, playback.shownRound, historyCache.diagram) = (nil, nil, nil)
+    presentation.hideRound()
+    historyCache.diagram = nil
+    playback.animation = nil
     playback.headline = nil
     historyCache.diagnoses.removeAll()
     // A compared simulation has its own step numbers, so it cannot look up the lesson stop.

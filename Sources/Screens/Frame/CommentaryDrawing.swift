@@ -140,7 +140,7 @@ struct CommentaryDrawing: Drawing {
 
   /// The counter of an answer's stops, in the style of a lesson's.
   var stopLabel: [Span] {
-    guard let answer = scene.teachingAids.answer, answer.stops[answer.index].step == history.step
+    guard let answer = scene.presentation.answer, answer.stops[answer.index].step == history.step
     else { return [] }
     return [Span(answer.progressLabel + " ", .muted)]
   }

@@ -61,7 +61,7 @@ struct FooterDrawing: ClickableDrawing {
       model.performs(.help, on: $0, scene)
     }
     let help: [FooterHint] = helpKey.map { [FooterHint(.help, key: $0.label, "help")] } ?? []
-    if model.overlay != nil { return help + [FooterHint(.close, key: "Esc", "close")] }
+    if !model.tabTakesKeys { return help + [FooterHint(.close, key: "Esc", "close")] }
     // Where q is search text or has another action, nothing else tells how to quit.
     let isQuitUnbound: Bool = scene.keys.binding(.quit)?.keys.first == .control("c")
     if model.activeFilter != nil || isQuitUnbound, width >= minimumScreenSize.columns {
@@ -133,13 +133,13 @@ struct FooterDrawing: ClickableDrawing {
       !scene.omitsDetails || action == .continueOrPause, model.performs(action, on: key, scene)
     else { return nil }
     switch action {
-    case .continueOrPause: return model.spaceJob?.footerLabel
+    case .continueOrPause: return model.spaceJob?.footerLabel(in: scene)
     case .runOrPause: return scene.isRunning && model.spaceJob != .pause ? "pause" : nil
     case .stepToSignificantEvent(let direction): return direction > 0 ? "step" : "back"
     case .toggleLoad: return scene.lesson?.taskStopIndex == nil ? "traffic" : nil
     case .undo: return model.hasSomethingToUndo ? "undo" : nil
     case .startOver: return model.hasSomethingToUndo ? "start over" : nil
-    case .outcome where model.window is OutcomeWindow || scene.teachingAids.answer != nil:
+    case .outcome where model.presentation.isOutcomeOpen || scene.presentation.answer != nil:
       return nil
     case .actionsMenu where offeredActions.isEmpty: return nil
     case _ where action.needsSelection: return offered?.hint
@@ -151,7 +151,7 @@ struct FooterDrawing: ClickableDrawing {
   ///
   /// Once the answer is revealed, only a quiz has a next question to offer.
   private var questionHint: FooterHint? {
-    guard model.overlay == nil, let active = scene.activeQuestion else { return nil }
+    guard model.tabTakesKeys, let active = scene.activeQuestion else { return nil }
     if active.isRevealed {
       guard scene.teachingAids.quizSession != nil else { return nil }
       return FooterHint(.quiz, key: scene.keyLabel(.quiz), "next question")

@@ -39,7 +39,7 @@ struct FooterRanking {
     let isLive: Bool = model.isRunning || model.isIdle
     let motion: Kind = isLive ? .traffic : .step
     let essentials: [Kind] =
-      if model.window is OutcomeWindow {
+      if model.presentation.isOutcomeOpen {
         [.why, .undo, .startOver, .menu, .crash]
       } else if model.tab == .cluster {
         [.selection, .undo, .startOver, .crash, .menu, motion, .otherFault]
@@ -48,7 +48,7 @@ struct FooterRanking {
       }
     let rest: [Kind] = [.step, .outcome, .round, .why, .otherFault]
     // An open window hides the tab, and the keys that are left over would only distract from it.
-    importance = [.run] + essentials + rest + (model.window == nil ? [.tab, .other] : [])
+    importance = [.run] + essentials + rest + (model.tabTakesKeys ? [.tab, .other] : [])
   }
 
   /// Returns whether an action is one of the three faults that the footer offers for a node.

@@ -36,19 +36,4 @@ extension Scene {
 extension SharedState {
   /// Whether a question is asked and its answer is still hidden.
   var hasOpenQuestion: Bool { activeQuestion.map { !$0.isRevealed } ?? false }
-
-  /// The lesson's own text at the current stop of its answer.
-  var narrationOfAnswer: String? {
-    guard let answer = teachingAids.answer else { return nil }
-    let stop: ShownRound = answer.stops[answer.index]
-    return stop.isNarration && stop.step == history.step ? stop.sentences[0] : nil
-  }
-
-  /// Whether nothing has happened since the lesson's latest stop or, before that, since its start.
-  var isAtLatestStop: Bool {
-    guard let lesson else { return false }
-    if lesson.currentAnswer(in: history) != nil { return narrationOfAnswer != nil }
-    let step: Int = lesson.latestStopIndex(in: history).map { lesson.reachedStops[$0].step } ?? 0
-    return step == history.step
-  }
 }

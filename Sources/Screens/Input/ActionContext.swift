@@ -110,7 +110,7 @@ extension Model {
     switch deferredAction {
     case .action(let action): return perform(action)
     case .command(let command): performCommand(command)
-    case .applyAndClose(let commands): if performCommands(commands) { overlay = nil }
+    case .applyAndClose(let commands): if performCommands(commands) { returnToTab() }
     case .ask(let question): ask(question)
     case .historyCommand(let command): performHistoryCommand(command)
     case .beginLongRunningCommand(let pendingWork): begin(pendingWork)
@@ -118,14 +118,14 @@ extension Model {
     case .recordNearestMiss(let miss): recordNearestMiss(miss)
     case .goToBranch(let branch): goToBranch(at: branch)
     case .goToLessonStop(let stopIndex): goTo(stop: stopIndex)
-    case .goToPreviousLessonStop: goToPreviousStop()
+    case .goToPreviousLessonStop: moveInLesson(previousLessonMove)
     case .playAnswer(let number): playAnswer(toQuestion: number)
     case .parts(let command): return execute(command)
     case .playChoice(let plan, let words): play(plan, asking: words)
     case .suspendRun: suspendRun()
     case .setSpeed(let speed): preferences.speed = speed
     case .open(let newWindow): window = newWindow
-    case .closeWindow: overlay = nil
+    case .closeWindow: returnToTab()
     case .openPrompt(let text): openPrompt(text)
     case .eventLoopEffect(let effect): return effect
     }

@@ -24,7 +24,7 @@ extension Model {
   /// Returns to the list if `key` continues a word, so that the word's letters inject no faults.
   mutating func resumeSearch(with key: Key) -> Bool {
     defer { interruptedSearch = nil }
-    guard overlay == nil, let search = interruptedSearch, let filter = search.continued(with: key),
+    guard tabTakesKeys, let search = interruptedSearch, let filter = search.continued(with: key),
       tab == search.tab || activeFilter == nil
     else { return false }
     cursor.tab = search.tab

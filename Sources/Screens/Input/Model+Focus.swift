@@ -37,7 +37,7 @@ extension Model {
   /// the Cluster tab.
   mutating func showReplica(_ id: ReplicaID) {
     selectReplica(id)
-    if overlay == nil, selection != .replica(id) { cursor.tab = .cluster }
+    if tabTakesKeys, selection != .replica(id) { cursor.tab = .cluster }
   }
 
   /// Cycles the focus through the replicas.
@@ -46,10 +46,10 @@ extension Model {
   /// and then the clients.
   mutating func moveFocus(by distance: Int) {
     let hasMessageList: Bool =
-      overlay == nil && tab.definition.listsMessages && !world.inFlight.isEmpty
+      tabTakesKeys && tab.definition.listsMessages && !world.inFlight.isEmpty
     let firstClientIndex: Int = totalReplicaCount + (hasMessageList ? 1 : 0)
     let paneCount: Int =
-      firstClientIndex + (overlay == nil && showsClients ? world.configuration.clientCount : 0)
+      firstClientIndex + (tabTakesKeys && showsClients ? world.configuration.clientCount : 0)
     let currentIndex: Int =
       cursor.client.map { firstClientIndex + $0.index }
       ?? (hasMessageList && cursor.focus == .messages ? totalReplicaCount : replica.index)

@@ -75,8 +75,7 @@ extension Model {
     }
     advanceTourIfStepDone()
     refreshLesson()
-    refreshOutcome()
-    refreshRounds()
+    refreshPresentation()
     refreshBookmark()
     refreshHeadline()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
@@ -93,12 +92,10 @@ extension Model {
     if continuesLessonRestart(key) { return .none }
     let hadNotice: Bool = notice != nil
     (notice, playback.skippedEventCount) = (nil, 0)
-    if overlay == nil, beginAnswer(with: key) { return .none }
+    if tabTakesKeys, beginAnswer(with: key) { return .none }
     if typeIntoFilter(key) { return .none }
     var isHandled: Bool = false
-    let effect: UpdateEffect = updateWindow {
-      isHandled = $0.handle($0.receivesRawKeys ? key : $1.scene.keys.defaultKey(key), &$1)
-    }
+    let effect = withContext { isHandled = $0.offerToWindowOrOutcome(key, &$1) }
     if isHandled { return effect }
     guard let action = keys.action(for: key, on: tab) else {
       showError(message(forUnbound: key))
@@ -114,13 +111,15 @@ extension Model {
   /// Performs the action of a key or a click, after closing a window that has no use for it.
   mutating func performClosingWindow(_ action: Action) -> UpdateEffect {
     // While a window is open, the quit key closes only the window.
-    if action == .quit, overlay != nil {
-      overlay = nil
+    if action == .quit, !tabTakesKeys {
+      returnToTab()
       return .none
     }
-    if let window, !window.staysOpen(for: action) {
-      overlay = nil
-      if action != .openCommandPrompt { shownOutcome?.isDismissed = true }
+    let keepsOutcome = !presentation.isOutcomeOpen || OpenOutcome.staysOpen(for: action)
+    let staysOpen = window?.staysOpen(for: action) ?? keepsOutcome
+    if !staysOpen {
+      returnToTab()
+      presentation.dismissOutcome()
     }
     return perform(action)
   }
@@ -157,7 +156,7 @@ extension Model {
     case .back: performHistoryCommand(.back(1))
     case .stepToSignificantEvent(let direction):
       if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
-    case .pageUpOrDown(let direction): return moveToStopOrStep(direction)
+    case .pageUpOrDown(let direction): return moveToStopOrStep(isForwards: direction > 0)
     case .next(let target): begin(PendingWork(.next(target), in: history))
     case .previous(let target): performHistoryCommand(.previous(target))
     case .moveOnTimeline(let distance): moveOnTimelineBar(by: distance)
@@ -255,52 +254,18 @@ extension Model {
     return .none
   }
 
-  /// A presentation remote sends only Page Up and Page Down, so these keys move between stops.
-  private mutating func moveToStopOrStep(_ direction: Int) -> UpdateEffect {
-    if let place = placeInOtherPart(direction) { return .openPart(place) }
-    moveWithinSession(direction)
-    return .none
-  }
-
-  private mutating func moveWithinSession(_ direction: Int) {
-    if narrationOfAnswer != nil, turnPageOfStop(direction) { return }
-    if movesThroughAnswer(direction), !isRunning { return moveThroughAnswer(direction) }
-    leaveAnswer()
-    if turnPageOfStop(direction) { return }
-    if lesson != nil {
-      if direction > 0 { goToNextStop() } else { goToPreviousStop() }
-    } else {
-      if direction > 0 { stepForward() } else { performHistoryCommand(.back(1)) }
-    }
-  }
-
-  private mutating func goToPreviousStopOrListFaults() -> UpdateEffect {
-    let hasStops: Bool =
-      teachingAids.answer != nil || playingPartID != nil || lesson?.isTaught ?? false
-    if hasStops, window?.search == nil { return moveToStopOrStep(-1) }
-    goBackWithoutStops()
-    return .none
-  }
-
-  private mutating func goBackWithoutStops() {
-    if display.isPlainMode { return goToPreviousStop() }
-    if activeFilter?.isEmpty == true { return showError("the search is empty") }
-    guard case .nextCommand? = undoTarget else { return listFaults() }
-    _ = undo()
-  }
-
   /// Handles the Escape key, and returns false if it has changed nothing.
   ///
   /// It dismisses the first of these that is active: a window, an answer, a quiz, the zoom, the introductory
   /// tour, a search or a selection. If none is active, it returns to the Cluster tab.
   private mutating func handleEscape() -> Bool {
-    if overlay != nil {
-      if window is OutcomeWindow {
-        teachingAids.answer = nil
-        shownOutcome?.isDismissed = true
-      }
-      overlay = nil
-    } else if teachingAids.answer.take() != nil {
+    if presentation.isOutcomeOpen {
+      presentation.dismissOutcome()
+      leaveAnswer()
+    } else if isTabCovered {
+      returnToTab()
+    } else if presentation.answer != nil {
+      leaveAnswer()
       notice = Notice("you left the answer")
     } else if let quizSession = teachingAids.quizSession {
       teachingAids.quizSession = nil

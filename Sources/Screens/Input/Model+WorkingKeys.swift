@@ -10,21 +10,14 @@ extension Model {
       return false
     }
     if activeFilter?.applying(key) != nil {
-      guard case .character(let character) = key, character.isUppercase, overlay == nil,
+      guard case .character(let character) = key, character.isUppercase, tabTakesKeys,
         !typesCapital(key)
       else { return false }
     }
-    guard var copy = window else { return !beginsAnswer(key) }
+    if tabTakesKeys { return !beginsAnswer(key) }
+    var copy = self
     var context: ActionContext = ActionContext(scene)
-    return !copy.handle(copy.receivesRawKeys ? key : keys.defaultKey(key), &context)
-  }
-
-  /// Whether the open scenario has no stop left to go to.
-  var isPastLastStop: Bool {
-    guard let lesson, lesson.isOver, !hasSolvedTask, !isSolvingExercise,
-      !lesson.hasRoundsLeft(in: history)
-    else { return false }
-    return lesson.latestStopIndex(in: history) == lesson.reachedStops.count - 1
+    return !copy.offerToWindowOrOutcome(key, &context)
   }
 
   var isBeforeLessonsFirstStep: Bool {

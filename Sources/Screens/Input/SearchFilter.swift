@@ -97,7 +97,7 @@ package struct SearchFilter: Hashable, Sendable {
 
 extension Model {
   /// The filter that receives typed letters; nil if letters act as shortcuts.
-  var activeFilter: SearchFilter? { overlay == nil ? tabs[tab].searchFilter : window?.search }
+  var activeFilter: SearchFilter? { tabTakesKeys ? tabs[tab].searchFilter : window?.search }
 
   /// Applies a key press to the search filter of the open window or the current tab.
   ///

@@ -94,14 +94,14 @@ extension Model {
     if listsQuestions, let question = currentQuestion, !question.parts.isEmpty {
       return placeOfNote(in: question)
     }
-    guard let lesson, let id = teachingAids.shownEntry?.id else {
+    guard lesson != nil, let id = teachingAids.shownEntry?.id else {
       let next: AskedQuestion? = history.branches[history.branch].questions.first {
         $0.isAnswered && $0.followUpStart >= history.step
       }
       return next.flatMap(placeOfNote)
     }
-    let stop: Int = lesson.latestStopIndex(in: history) ?? 0
-    guard let answer = lesson.currentAnswer(in: history) else { return (id, .stop(stop)) }
+    let stop: Int = latestStopIndex ?? 0
+    guard let answer = currentLessonAnswer else { return (id, .stop(stop)) }
     return (
       id, answer.isAtEnd ? .afterAnswer(ofStop: stop) : .duringAnswer(ofStop: stop, at: world.now)
     )

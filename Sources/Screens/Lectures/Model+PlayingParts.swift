@@ -22,56 +22,6 @@ extension SharedState {
 
 /// Moves between the parts of the list, each of which is a session with its own lesson.
 extension Model {
-  package var lessonPlace: LessonPlace { lesson?.place(in: history) ?? .start }
-
-  /// Where the key for the next (1) or previous (-1) stop leads, if it leaves this session.
-  func placeInOtherPart(_ direction: Int) -> PartList.Place? {
-    guard let place = direction > 0 ? placeAfterSession : placeBeforeSession,
-      teachingAids.answer?.neighbour(direction, of: history.step) == nil,
-      neighbouringPageOfStop(direction) == nil
-    else { return nil }
-    return place
-  }
-
-  private var placeAfterSession: PartList.Place? {
-    guard !offersAnswer else { return nil }
-    if let id = playingPartID {
-      return hasShownLastStop
-        ? parts.neighbour(1, of: id).map { PartList.Place($0.id, at: .start) } : nil
-    }
-    if let id = teachingAids.answer?.nextPartID { return PartList.Place(id, at: .start) }
-    let endsOwnAnswer: Bool = teachingAids.answer != nil && !lessonKeepsItsKeys
-    guard endsOwnAnswer || hasShownLastStop, let bookmark = parts.bookmark,
-      parts[id: bookmark.id] != nil
-    else { return nil }
-    return bookmark
-  }
-
-  private var placeBeforeSession: PartList.Place? {
-    guard let id = playingPartID, history.step == 0, lessonPlace.stopsReached <= 1 else {
-      return nil
-    }
-    return parts.neighbour(-1, of: id).map { PartList.Place($0.id, at: .end) }
-  }
-
-  private var hasShownLastStop: Bool {
-    guard let lesson, lesson.isOver, !lesson.hasRoundsLeft(in: history) else { return false }
-    return lessonPlace.stopsReached == lesson.reachedStops.count
-  }
-
-  /// Whether the last stop of the open lecture is on the screen.
-  var isAtEndOfLecture: Bool {
-    guard parts.lecturePath != nil, let id = playingPartID, parts.neighbour(1, of: id) == nil else {
-      return false
-    }
-    return hasShownLastStop && (isAtLatestStop || teachingAids.answer?.lessonStop != nil)
-  }
-
-  /// Whether the user has begun an exercise, which then needs Space to run.
-  var isAttemptingExercise: Bool {
-    isSolvingExercise && !(lesson?.assignmentProgress?.attempt.commands.isEmpty ?? true)
-  }
-
   /// Lists a lecture whose first part this session has just opened.
   package mutating func beginLecture(_ lecture: Lecture, at path: String) {
     scenarioLibrary.parts.open(lecture, at: path)
@@ -114,10 +64,6 @@ extension Model {
     // A notice would stop a lesson that is still on its way to the stop.
     if notice == nil, !isWorking { notice = Notice("the file was read again") }
     refreshDerivedState(before)
-  }
-
-  mutating func announceEndOfLecture() {
-    notice = Notice("this is the end of the lecture; \(hint(.listParts)) for its parts")
   }
 
   mutating func refreshBookmark() {

@@ -58,7 +58,7 @@ extension Model {
       teachingAids.quizSession?.recordAnswer(guess)
       return
     }
-    guard let activeQuestion, let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history),
+    guard let activeQuestion, let lesson, let lessonStopIndex = latestStopIndex,
       let questionDefinition = lesson.questionBlock(at: lessonStopIndex)
     else {
       return showError("there is no question to answer here")
@@ -68,7 +68,7 @@ extension Model {
     }
     self.lesson?.answers[questionDefinition.questionLineIndex, default: QuestionResponse()].guess =
       guess
-    goToNextStop()
+    moveInLesson(nextLessonMove)
   }
 
   /// Handles a key press that picks a choice or starts a typed answer; returns whether the key was
@@ -111,7 +111,7 @@ extension Model {
 
   private mutating func recordShowOfHands(_ votesPerChoice: [Int]) {
     guard let activeQuestion, !activeQuestion.question.choices.isEmpty, let lesson,
-      let lessonStopIndex = lesson.latestStopIndex(in: history),
+      let lessonStopIndex = latestStopIndex,
       let questionDefinition = lesson.questionBlock(at: lessonStopIndex)
     else {
       return showError("there is no multiple-choice question here")

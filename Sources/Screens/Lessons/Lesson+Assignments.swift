@@ -12,7 +12,7 @@ extension Model {
   /// This method checks the user's progress on the current assignment. If the lesson is due to show
   /// the answer to a question, it also computes that answer.
   mutating func refreshLesson() {
-    guard let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history) else {
+    guard let lesson, let lessonStopIndex = latestStopIndex else {
       self.lesson?.assignmentProgress = nil
       return
     }
@@ -70,7 +70,7 @@ extension Model {
   /// Whether the lesson's next stop is its graded task, so that a command now would not count.
   var isJustBeforeTask: Bool {
     guard let lesson, let taskStopIndex = lesson.taskStopIndex else { return false }
-    return taskStopIndex == (lesson.latestStopIndex(in: history).map { $0 + 1 } ?? 0)
+    return taskStopIndex == (latestStopIndex.map { $0 + 1 } ?? 0)
   }
 
   /// Shows the next hint for the current assignment, repeating the last hint once all are used.

@@ -28,15 +28,15 @@ struct LessonDrawing: Drawing {
   }
 
   private var answerNarration: Narration? {
-    guard let text = scene.narrationOfAnswer, let answer = scene.teachingAids.answer else {
+    guard let text = scene.narrationOfAnswer, let answer = scene.presentation.answer else {
       return nil
     }
     return Narration(text: text.onOneLine, progressLabel: answer.progressLabel, longestText: text)
   }
 
   private var lessonNarration: Narration? {
-    guard let lesson = scene.lesson, lesson.isTaught, scene.teachingAids.answer == nil,
-      lesson.currentAnswer(in: history) == nil,
+    guard let lesson = scene.lesson, lesson.isTaught, scene.presentation.answer == nil,
+      scene.currentLessonAnswer == nil,
       lesson.hasText || lesson.hasAnswers || lesson.reachedStops.isEmpty
         || lesson.assignmentProgress != nil
         || scene.activeQuestion != nil
@@ -45,7 +45,7 @@ struct LessonDrawing: Drawing {
     func counter(_ number: Int) -> String {
       lesson.hasAnswers ? "" : "\(number)/\(lesson.stopCount)"
     }
-    guard let stop = lesson.latestStopIndex(in: history) else {
+    guard let stop = scene.latestStopIndex else {
       let title: String = Self.endingWithFullStop(
         (scene.partHeading ?? lesson.scenario.title ?? "A lesson").onOneLine)
       let hint: String =
@@ -82,7 +82,7 @@ struct LessonDrawing: Drawing {
   /// The narration of a lesson stop that reveals an answer, which is shown below that answer.
   var textAfterAnswer: String? {
     guard scene.teachingAids.quizSession == nil, scene.activeQuestion?.isRevealed == true,
-      let lesson = scene.lesson, let stop = lesson.latestStopIndex(in: history),
+      let lesson = scene.lesson, let stop = scene.latestStopIndex,
       !lesson.narrations[stop].isEmpty
     else { return nil }
     return narrationText(at: stop, of: lesson).onOneLine

@@ -20,7 +20,7 @@ extension Model {
       let line: Int = lines.isEmpty ? 1 : lines[lastLineIndex].number
       // The tabs are prepared for drawing only at a stop that points at something.
       resumeLessonAnswer(at: .max)
-      while turnPageOfStop(1) {}
+      presentation.turn(toPage: .max)
       _ = handle(Key.character(" "))
       refreshLesson()
       guard lesson?.reachedStops.count == stopIndex + 1 else {

@@ -21,8 +21,6 @@ package struct Lesson: Sendable {
 
   /// The lesson stops (points where the lesson waits for the user) reached so far, in order.
   var reachedStops: [Stop] = []
-  /// The index in `reachedStops` of the lesson stop that the user visited most recently.
-  var lastVisitedStopIndex: Int?
   /// The index of the next scenario line to run.
   var nextLineIndex = 0
 
@@ -78,7 +76,6 @@ package struct Lesson: Sendable {
   /// Records a newly reached lesson stop; the scenario will resume from `lineIndex`.
   mutating func recordReachedStop(_ stop: Stop, before lineIndex: Int) {
     reachedStops.append(stop)
-    lastVisitedStopIndex = reachedStops.count - 1
     self.nextLineIndex = lineIndex
     skipLinesOfCurrentStop()
   }
@@ -117,8 +114,6 @@ package struct Lesson: Sendable {
   var targetStopIndex: Int?
   /// The round to show if that stop plays an answer.
   var targetRound: Int = 0
-  /// The answer of the stop that was visited last, which a digression returns to.
-  @CopyOnWrite var answer: PlayedAnswer?
   /// Whether the user has asked for the outcome, which comes once the file's commands have played.
   var awaitsOutcome: Bool = false
   /// Set if the restart key was just pressed, so that a second press restarts the lesson.
@@ -137,6 +132,11 @@ package struct Lesson: Sendable {
   /// Returns a stop's text, which in plain mode names commands instead of keys.
   func narration(at stop: Int, on display: Display) -> String {
     (display.isPlainMode ? scenario.narrations(for: .plainMode) : narrations)[stop]
+  }
+
+  /// Returns the index of a stop's line, if that is `outcome` or `play-answer`.
+  func answerLineIndex(ofStop stop: Int) -> Int? {
+    lineIndex(ofStop: stop).flatMap { scenario.lines[$0].statement.isAnswer ? $0 : nil }
   }
 
   /// Returns the breakpoints that the first `position` scenario lines set and do not remove.
@@ -161,29 +161,6 @@ package struct Lesson: Sendable {
     stopCount > 0 && reachedStops.count >= stopCount
       && assignmentProgress?.attempt.isSolved != false
   }
-
-  /// Returns the index of the latest lesson stop at or before the current step; nil if there is
-  /// none.
-  ///
-  /// Stops on other history branches are ignored.
-  package func latestStopIndex(in history: History) -> Int? {
-    if let answer = currentAnswer(in: history) { return answer.lessonStop }
-    // If several lesson stops share the current step, prefer the one that was visited last.
-    if let lastVisitedStopIndex, reachedStops.indices.contains(lastVisitedStopIndex),
-      reachedStops[lastVisitedStopIndex].step == history.step,
-      isAtOrBeforeCurrentStep(reachedStops[lastVisitedStopIndex], in: history)
-    {
-      return lastVisitedStopIndex
-    }
-    let passedStopIndices = reachedStops.indices.filter {
-      isAtOrBeforeCurrentStep(reachedStops[$0], in: history)
-    }
-    return passedStopIndices.max { (reachedStops[$0].step, $0) < (reachedStops[$1].step, $1) }
-  }
-
-  private func isAtOrBeforeCurrentStep(_ stop: Stop, in history: History) -> Bool {
-    stop.step <= history.step && stop.isOnCurrentBranch(of: history)
-  }
 }
 
 extension Lesson.Stop {
@@ -198,34 +175,6 @@ extension Lesson.Stop {
 }
 
 extension Model {
-  /// Moves to the next lesson stop, playing more of the scenario if necessary; shows an error if
-  /// the lesson has ended.
-  mutating func goToNextStop() {
-    isRunning = false
-    teachingAids.quizSession = nil
-    guard let lesson else { return }
-    let nextStopIndex = lesson.latestStopIndex(in: history).map { $0 + 1 } ?? 0
-    if let answer = lesson.currentAnswer(in: history), !answer.isAtEnd {
-      resumeLessonAnswer(at: answer.index + 1)
-    } else if lesson.hasRoundsLeft(in: history) {
-      revisitStop(nextStopIndex - 1)
-    } else if nextStopIndex < lesson.reachedStops.count {
-      revisitStop(nextStopIndex)
-    } else if isAtEndOfLecture {
-      announceEndOfLecture()
-    } else if lesson.isOver, let attempt = lesson.assignmentProgress?.attempt, !attempt.isSolved,
-      !attempt.assignment.goals.isEmpty
-    {
-      showError("reach the goals first; \(hint(.help))")
-    } else if lesson.isOver {
-      let text: String = lesson.isTaught ? "the lesson is over" : "the file has no more commands"
-      showError("\(text); \(hint(.afterLesson))")
-    } else {
-      returnToLesson()
-      playToNextLessonStop()
-    }
-  }
-
   /// Goes back to the furthest lesson stop reached, or to step 0 if the lesson has not started.
   mutating func returnToLesson() {
     if let lastStopIndex = lesson?.reachedStops.indices.last {
@@ -244,30 +193,6 @@ extension Model {
     self.lesson?.targetStopIndex = stop
     self.lesson?.targetRound = round
     playToNextLessonStop()
-  }
-
-  /// Moves back to the previous lesson stop, or to the start if there is none.
-  mutating func goToPreviousStop() {
-    isRunning = false
-    teachingAids.quizSession = nil
-    guard let lesson else { return showError("no lesson is open; \(hint(.openDemo))") }
-    teachingAids.pageOfStop = 0
-    guard let currentStopIndex = lesson.latestStopIndex(in: history) else {
-      goToStart()
-      return
-    }
-    if let answer = lesson.currentAnswer(in: history) {
-      resumeLessonAnswer(at: answer.index)
-    } else if lesson.reachedStops[currentStopIndex].step < history.step {
-      revisitStop(currentStopIndex)
-    } else {
-      goToStop(before: currentStopIndex)
-    }
-  }
-
-  mutating func goToStop(before index: Int) {
-    leaveLessonAnswer()
-    if index > 0 { revisitStop(index - 1, round: .max) } else { goToStart() }
   }
 
   /// Tells the user that the lesson has continued on a new history branch, unless another notice is
@@ -301,8 +226,8 @@ extension Model {
   @discardableResult
   private mutating func seekStop(_ index: Int) -> Bool {
     guard let stop = lesson?.reachedStops[index] else { return false }
-    leaveLessonAnswer()
-    lesson?.lastVisitedStopIndex = index
+    presentation.leaveLessonAnswer()
+    presentation.visitStop(index)
     guard let branch = stop.branch, history.branches.indices.contains(branch) else {
       showError("the branch with this stop was deleted; \(hint(.restartLesson))")
       return false
@@ -329,7 +254,7 @@ extension Model {
     // While an assignment is unsolved, the user controls the cluster, so playback must not advance
     // the lesson.
     if let attempt = lesson.assignmentProgress?.attempt, !attempt.isSolved { return false }
-    let currentStopIndex = lesson.latestStopIndex(in: history)
+    let currentStopIndex = latestStopIndex
     if currentStopIndex.flatMap(lesson.answerLineIndex) != nil { return false }
     let nextStopIndex = currentStopIndex.map { $0 + 1 } ?? 0
     if lesson.reachedStops.indices.contains(nextStopIndex) {

@@ -63,7 +63,7 @@ struct LessonPanel {
     pages = stride(from: 0, to: max(flowingLines.count, 1), by: rowsPerPage).map {
       flowingLines.dropFirst($0).prefix(rowsPerPage) + fixedLines
     }
-    pageIndex = min(scene.teachingAids.pageOfStop, pages.count - 1)
+    pageIndex = min(scene.presentation.page, pages.count - 1)
   }
 
   private static func rowLimit(
@@ -77,25 +77,5 @@ struct LessonPanel {
     guard hasDetails else { return BodyLayout.maxProseRows }
     let rows: Int = min(max(maxRowsWithDetails, availableRows / 3), availableRows - pictureRows)
     return max(rows, BodyLayout.maxProseRows)
-  }
-}
-
-/// Turns the pages of a stop that is too long for its panel.
-extension Model {
-  /// Returns the index of the next (1) or previous (-1) page of the stop on the screen, if any.
-  func neighbouringPageOfStop(_ direction: Int) -> Int? {
-    guard isAtLatestStop, !isRunning, !display.isPlainMode, teachingAids.quizSession == nil,
-      openOutcome == nil, let panel = Scene(self).lessonPanel
-    else { return nil }
-    let index: Int = panel.pageIndex + direction
-    return panel.pages.indices.contains(index) ? index : nil
-  }
-
-  /// Returns false if there is no such page.
-  @discardableResult
-  mutating func turnPageOfStop(_ direction: Int) -> Bool {
-    guard let index = neighbouringPageOfStop(direction) else { return false }
-    teachingAids.pageOfStop = index
-    return true
   }
 }

@@ -148,10 +148,12 @@ extension Model {
     if let firstProblem = segment.firstProblem { showError(firstProblem) }
     lesson?.warnings += segment.warnings
     let end = lastLessonStep
+    let stop = lesson?.reachedStops.count ?? 0
     teachingAids.lesson?.recordReachedStop(
       Lesson.Stop(
         step: history.step, branch: history.branch, originalBranchLength: end),
       before: segment.nextLineIndex)
+    presentation.visitStop(stop)
     applyLessonDisplaySettings()
     // Restore the user's breakpoints, in case a scenario line cleared all breakpoints.
     for condition in segment.userBreakpoints { _ = try? history.perform(.breakAt(condition)) }
@@ -168,7 +170,7 @@ extension Model {
       round = lesson?.targetRound ?? 0
     }
     // After an error, the next key starts the answer.
-    if segment.firstProblem == nil, let stop = lesson?.lastVisitedStopIndex,
+    if segment.firstProblem == nil,
       beginLessonAnswer(atStop: stop, from: round)
     {
       return

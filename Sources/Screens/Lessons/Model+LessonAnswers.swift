@@ -4,30 +4,6 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-extension Lesson {
-  /// Returns the index of a stop's line, if that is `outcome` or `play-answer`.
-  func answerLineIndex(ofStop stop: Int) -> Int? {
-    lineIndex(ofStop: stop).flatMap { scenario.lines[$0].statement.isAnswer ? $0 : nil }
-  }
-
-  /// Returns the answer that the lesson is in, also during a digression, unless the user has gone back before it.
-  func currentAnswer(in history: History) -> PlayedAnswer? {
-    answer.flatMap { $0.stops[0].step <= history.step ? $0 : nil }
-  }
-
-  /// Returns whether the latest stop plays an answer that has not reached its outcome.
-  func hasRoundsLeft(in history: History) -> Bool {
-    if let answer = currentAnswer(in: history) { return !answer.isAtEnd }
-    return latestStopIndex(in: history).flatMap(answerLineIndex) != nil
-  }
-
-  func place(in history: History) -> LessonPlace {
-    LessonPlace(
-      stopsReached: latestStopIndex(in: history).map { $0 + 1 } ?? 0,
-      round: currentAnswer(in: history)?.index ?? 0)
-  }
-}
-
 /// Plays a lesson's `outcome` and `play-answer` lines.
 ///
 /// Such a line is one stop of the lesson, at the step of the question. Its rounds are those of any
@@ -88,26 +64,17 @@ extension Model {
     for remark in lesson.scenario.remarks(onAnswerAt: line) {
       answer.insert(remark.text, when: remark.condition, in: history)
     }
-    self.lesson?.answer = answer
     play(answer, from: round)
   }
 
   /// Returns to the lesson's answer, at this round or else at its outcome.
   mutating func resumeLessonAnswer(at round: Int) {
-    guard let answer = lesson?.answer, let stop = answer.lessonStop else { return }
+    guard let answer = presentation.lessonAnswer, let stop = answer.lessonStop else { return }
     guard let branch = history.branches.firstIndex(where: { $0.id == answer.branchID }) else {
       return revisitStop(stop, round: round)
     }
     history.go(to: branch, step: answer.stops[answer.index].step)
     play(answer, from: round)
-  }
-
-  mutating func leaveLessonAnswer() {
-    guard lesson?.answer != nil else { return }
-    lesson?.answer = nil
-    playback.shownRound = nil
-    shownOutcome = nil
-    leaveAnswer()
   }
 }
 

@@ -8,10 +8,9 @@ extension Model {
   /// Applies the tab, selection and display size that the current lesson stop specifies; the user
   /// may change them afterwards.
   mutating func applyLessonDisplaySettings() {
-    guard let lesson, let stopIndex = lesson.latestStopIndex(in: history) else { return }
+    guard let lesson, let stopIndex = latestStopIndex else { return }
     let requestedDisplay = lesson.displaySettingsByStop[stopIndex]
     cursor.sequence = nil
-    teachingAids.pageOfStop = 0
     if let replica = requestedDisplay.selectedReplica { cursor.select(replica) }
     // A highlighted name looks selected, so the keys act on it unless this stop has its own `focus`.
     let pointedItems: LessonHighlights = LessonHighlights(requestedDisplay.highlights, in: world)

@@ -14,8 +14,8 @@ extension Model {
   /// If the lesson is already in progress, the first call asks the user to confirm, and a second
   /// call restarts the lesson.
   mutating func beginLesson() {
-    guard let lesson, let currentStopIndex = lesson.latestStopIndex(in: history) else {
-      return goToNextStop()
+    guard let lesson, let currentStopIndex = latestStopIndex else {
+      return moveInLesson(nextLessonMove)
     }
     guard lesson.restartConfirmation != nil else {
       self.lesson?.restartConfirmation = .afterFirstPress
@@ -26,7 +26,7 @@ extension Model {
     }
     self.lesson?.restartConfirmation = nil
     performHistoryCommand(.goTo(step: 0, branch: nil))
-    goToNextStop()
+    moveInLesson(nextLessonMove)
   }
 
   /// Returns true for the one Esc between two presses of the restart key, which only closes a window.
@@ -35,7 +35,7 @@ extension Model {
   mutating func continuesLessonRestart(_ key: Key) -> Bool {
     if key == .escape, lesson?.restartConfirmation == .afterFirstPress {
       lesson?.restartConfirmation = .afterEscape
-      overlay = nil
+      returnToTab()
       return true
     }
     if keys.action(for: key, on: tab) != .runFromStart { lesson?.restartConfirmation = nil }

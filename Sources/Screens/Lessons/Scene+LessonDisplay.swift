@@ -21,7 +21,7 @@ extension Scene {
 
   /// Whether the next lesson stop asks a question about the step that is on the screen now.
   var isJustBeforeQuestion: Bool {
-    guard let lesson, let stop = lesson.latestStopIndex(in: history),
+    guard let lesson, let stop = latestStopIndex,
       lesson.reachedStops[stop].step == history.step,
       let start = lesson.lineIndex(ofStop: stop), let end = lesson.lineIndex(ofStop: stop + 1),
       case .lesson(.ask) = lesson.scenario.lines[end].statement

@@ -28,11 +28,6 @@ package struct SolvedExercises: Hashable, Sendable {
 }
 
 extension Model {
-  /// Whether the open lesson or exercise is showing a graded task that the user has solved.
-  var hasSolvedTask: Bool {
-    lesson?.assignmentProgress.map { $0.attempt.assignment.isGraded && $0.attempt.isSolved } == true
-  }
-
   /// Whether the open scenario is an exercise that the user has not solved, either now or earlier.
   var isExerciseUnsolved: Bool {
     lesson?.taskStopIndex != nil && !hasSolvedTask

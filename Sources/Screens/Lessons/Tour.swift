@@ -52,7 +52,9 @@ extension Model {
         "the tour cannot run while a lesson is open; press \(keys.name(of: .startOver)) to start over first"
       )
     }
-    (teachingAids.tour, cursor.tab, overlay) = (Tour(.run, in: world), .cluster, nil)
+    teachingAids.tour = Tour(.run, in: world)
+    cursor.tab = .cluster
+    returnToTab()
     notice = Notice(
       "new to PBFT? type \(keys.typing("open 0")) for a five-minute introduction (lesson 0)")
   }

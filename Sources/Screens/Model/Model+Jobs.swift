@@ -15,7 +15,7 @@ extension Model {
   }
 
   mutating func startJob() {
-    overlay = nil
+    returnToTab()
     notice = nil
     isRunning = false
     guard !workQueue.runsWorkInSlices, !display.isPlainMode else { return showJobProgress() }
@@ -73,8 +73,8 @@ extension Model {
     let result: SearchResultWindow? = window as? SearchResultWindow
     let lines: [String]? =
       result?.plainModeLines(exactTimeFormatter)
-      ?? (window is OutcomeWindow ? shownOutcome : nil)?.plainModeLines(exactTimeFormatter)
-    for line in lines ?? (teachingAids.answer == nil ? [] : roundLines) {
+      ?? openOutcome?.shown.plainModeLines(exactTimeFormatter)
+    for line in lines ?? (presentation.answer == nil ? [] : roundLines) {
       output(line.escapingControlCharacters)
     }
     if case .nearestMiss(let miss)? = result?.offer {
@@ -82,7 +82,7 @@ extension Model {
         "To make it a branch, type `search \(miss.goal.text)` with the same options."
           .escapingControlCharacters)
     }
-    overlay = nil
+    returnToTab()
     cursor.tab = originalTab
     refreshDerivedState(previousState)
     printNotice(output)

@@ -18,7 +18,7 @@ extension Model {
   }
 
   mutating func resumeRunAfterMenu() {
-    if playback.isSuspended, overlay == nil, !isWorking { isRunning = true }
+    if playback.isSuspended, tabTakesKeys, !isWorking { isRunning = true }
   }
 
   /// Pauses the run if the steps after `start` have violated an invariant or reached a breakpoint.

@@ -19,15 +19,15 @@ extension Model {
     screen.details[.sequence] = cursor.sequence?.number
     screen.details[.zoom] = display.isZoomed ? 1 : nil
     (tabs[tab] as? any SelectionSaving)?.save(to: &screen, in: self)
-    screen.details[.stop] = lesson?.latestStopIndex(in: history).map { $0 + 1 }
-    screen.details[.page] = teachingAids.pageOfStop > 0 ? teachingAids.pageOfStop : nil
-    screen.details[.roundOfStop] = lesson?.currentAnswer(in: history)?.index
-    if teachingAids.answer?.lessonStop == nil,
-      let outcome = teachingAids.answer?.outcome ?? shownOutcome
+    screen.details[.stop] = latestStopIndex.map { $0 + 1 }
+    screen.details[.page] = presentation.page > 0 ? presentation.page : nil
+    screen.details[.roundOfStop] = currentLessonAnswer?.index
+    if !presentation.isPlayingLessonAnswer,
+      let outcome = presentation.answer?.outcome ?? shownOutcome
     {
       screen.details[.asked] = outcome.steps.lowerBound
       screen.details[.outcome] = outcome.steps.upperBound
-      screen.details[.round] = teachingAids.answer?.index
+      screen.details[.round] = presentation.answer?.index
       screen.details[.closed] = (shownOutcome?.isDismissed ?? false) ? 1 : nil
     }
     return screen
@@ -38,11 +38,11 @@ extension Model {
     restoreStop(screen.details)
     restoreOutcome(screen.details)
     if screen.details[.closed] != nil {
-      overlay = nil
-      shownOutcome?.isDismissed = true
+      returnToTab()
+      presentation.dismissOutcome()
     }
     playback.stepAnimation = nil
-    teachingAids.pageOfStop = screen.details[.page] ?? 0
+    presentation.turn(toPage: screen.details[.page] ?? 0)
     if let saved = Tab(stableName: screen.tab), world.isAvailable(saved) { cursor.tab = saved }
     if world.machines.contains(screen.replica) { cursor.select(screen.replica) }
     cursor.client = world.clients.map(\.id).first { Int($0.number) == screen.details[.client] }
@@ -64,7 +64,7 @@ extension Model {
     guard let number = details[.stop], let stops = lesson?.reachedStops,
       stops.indices.contains(number - 1)
     else { return }
-    lesson?.lastVisitedStopIndex = number - 1
+    presentation.visitStop(number - 1)
     guard let round = details[.roundOfStop] else { return }
     replayWithoutChange {
       $0.revisitStop(number - 1, round: round)
@@ -85,7 +85,7 @@ extension Model {
         guard $0.shownOutcome?.steps.upperBound == details[.outcome] else { return false }
         guard let round = details[.round] else { return true }
         $0.playShownOutcome()
-        if let answer = $0.teachingAids.answer { $0.play(answer, from: round) }
+        if let answer = $0.presentation.answer { $0.play(answer, from: round) }
         return true
       }
       if isRestored { return }

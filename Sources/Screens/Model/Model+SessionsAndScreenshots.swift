@@ -7,7 +7,7 @@ package import Simulation
 extension Model {
   /// Shows a notice, such as the result of a file operation, until the next key press.
   package mutating func showNotice(_ text: String) {
-    overlay = nil
+    returnToTab()
     notice = Notice(text)
   }
 
@@ -110,7 +110,7 @@ extension Model {
 extension Model {
   /// Shows a tab at the given screen size, without any pop-up window, notice or animation; an outcome stays.
   package mutating func show(_ newTab: Tab, at size: Size) {
-    if openOutcome == nil { overlay = nil }
+    if openOutcome == nil { returnToTab() }
     preferences.showsAnimations = false
     _ = perform(.showTab(newTab))
     notice = nil
@@ -134,13 +134,13 @@ extension Model {
     if lessonStopNumber == nil { resumeLessonAnswer(at: .max) }
     guard let lessonStopNumber, let lesson,
       lesson.reachedStops.indices.contains(lessonStopNumber - 1),
-      lesson.latestStopIndex(in: history) != lessonStopNumber - 1
+      latestStopIndex != lessonStopNumber - 1
     else { return nil }
-    leaveLessonAnswer()
+    presentation.leaveLessonAnswer()
     goTo(step: 0)
     for _ in 0..<lessonStopNumber {
       resumeLessonAnswer(at: .max)
-      while turnPageOfStop(1) {}
+      presentation.turn(toPage: .max)
       _ = update(.key(.character(" ")))
     }
     return notice.flatMap { $0.isError ? $0.text : nil }

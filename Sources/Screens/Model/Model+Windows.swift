@@ -1,3 +1,4 @@
+internal import Cells
 internal import Evidence
 internal import Language
 internal import PBFT
@@ -16,8 +17,17 @@ extension Model {
 
   var window: (any Window)? {
     get { if case .window(let window) = overlay { window } else { nil } }
-    set { overlay = newValue.map(Overlay.window) }
+    set { setOverlay(newValue.map(Overlay.window)) }
   }
+
+  /// Whether a window or the prompt is drawn over the tab.
+  var isTabCovered: Bool { overlay != nil }
+
+  /// Whether keys reach the tab, because no prompt, window or open outcome takes them first.
+  var tabTakesKeys: Bool { !isTabCovered && !presentation.isOutcomeOpen }
+
+  /// Closes the prompt, the window or the outcome that takes the keys.
+  mutating func returnToTab() { setOverlay(nil) }
 
   /// Runs `body` on the open window, and then performs the actions that `body` requested through
   /// its `ActionContext`.
@@ -31,6 +41,15 @@ extension Model {
     }
   }
 
+  /// Returns whether the open window, or else the open outcome, has used a key.
+  mutating func offerToWindowOrOutcome(_ key: Key, _ context: inout ActionContext) -> Bool {
+    guard var openWindow = window else {
+      return openOutcome?.handle(keys.defaultKey(key), &context) ?? false
+    }
+    defer { window = openWindow }
+    return openWindow.handle(openWindow.receivesRawKeys ? key : keys.defaultKey(key), &context)
+  }
+
   /// Opens `newWindow`; if a window of the same type is already open, closes that window instead.
   mutating func toggle<Kind: Window>(_ newWindow: Kind) {
     window = window is Kind ? nil : newWindow
@@ -40,7 +59,7 @@ extension Model {
   mutating func openPrompt(_ text: String) {
     prompt = Prompt()
     prompt.replace(with: text)
-    overlay = .prompt
+    setOverlay(.prompt)
   }
 
   mutating func openActionsMenu() {
@@ -56,14 +75,14 @@ extension Model {
 
   /// Shows the evidence for an open outcome, or else opens or closes the Why window.
   mutating func explainProgress() {
-    guard let outcomeWindow = window as? OutcomeWindow else {
+    guard let openOutcome else {
       selectRecipientOfSelectedMessage()
       return toggleWhyWindow()
     }
-    if outcomeWindow.showsEvidence {
-      toggleWhyWindow(about: shownOutcome?.explainedSequence)
+    if window is EvidenceWindow {
+      toggleWhyWindow(about: openOutcome.shown.explainedSequence)
     } else {
-      window = OutcomeWindow(showsEvidence: true, swapsQuorums: outcomeWindow.swapsQuorums)
+      window = EvidenceWindow()
     }
   }
 
@@ -72,7 +91,7 @@ extension Model {
   /// There is little to explain about a crashed replica, so a running one is selected instead, if
   /// there is one. The user can select the crashed replica again by pressing its number.
   private mutating func toggleWhyWindow(about sequence: SequenceNumber? = nil) {
-    if window is WhyWindow { return overlay = nil }
+    if window is WhyWindow { return returnToTab() }
     if let client = cursor.client, sequence == nil {
       return toggle(QueryWindow(query: .client(client)))
     }
@@ -126,7 +145,7 @@ extension Model {
   /// The user can select the other branch on the Timeline tab. The default is the current branch's
   /// parent, or the newest branch if there is no parent.
   mutating func toggleBranchComparison() {
-    if window is BranchComparisonWindow { return overlay = nil }
+    if window is BranchComparisonWindow { return returnToTab() }
     guard history.branches.count > 1 else {
       return showError(
         "there is only one branch; go back, do something different, then press \(keys.name(of: .compareBranches)) to compare"

@@ -4,7 +4,7 @@ internal import Cells
 extension Model {
   /// Toggles between showing only the focused pane and showing all panes.
   mutating func toggleZoom() {
-    guard overlay == nil else {
+    guard tabTakesKeys else {
       return showError(
         "a window is open; press Esc to close it, then \(keys.name(of: .togglePaneZoom)) to zoom")
     }

@@ -16,16 +16,16 @@ package struct Model: SharedState, Sendable {
   package internal(set) var cursor: ScreenSelection = ScreenSelection()
   /// The lesson, quiz or introductory tour that is in progress, if any.
   package internal(set) var teachingAids: TeachingAids
+  /// The round, outcome, answer or lesson's stop that the user has reached.
+  package internal(set) var presentation: Presentation = Presentation()
   /// The scenarios that can be opened, and the one that is open.
   package var scenarioLibrary: ScenarioLibrary = ScenarioLibrary()
   /// The cached results of scanning the history.
   @CopyOnWrite package internal(set) var historyCache: HistoryLookupCache = HistoryLookupCache()
-  /// The outcome that was asked for at the current step, if any.
-  @CopyOnWrite var shownOutcome: ShownOutcome?
   @CopyOnWrite var actionLog: ActionLog = ActionLog()
   package var workQueue: WorkQueue = WorkQueue()
   var tabs: Tabs = Tabs()
-  var overlay: Overlay?
+  private(set) var overlay: Overlay?
   /// Set while the last key was a capital that acted as a shortcut in a searchable list.
   var interruptedSearch: InterruptedSearch?
   package internal(set) var prompt: Prompt = Prompt()
@@ -42,7 +42,6 @@ package struct Model: SharedState, Sendable {
       ))
     preferences = Preferences(theme: theme, glyphs: glyphs)
     teachingAids = TeachingAids(lesson: lesson)
-    teachingAids.lesson?.answer = nil
     historyCache.previousWorld = history.previousWorld
     if comparesProtocols { cursor.tab = .compare }
     if currentLessonDisplay.tabSelection == .network,
@@ -57,6 +56,19 @@ package struct Model: SharedState, Sendable {
   package internal(set) var lesson: Lesson? {
     get { teachingAids.lesson }
     _modify { yield &teachingAids.lesson }
+  }
+
+  /// Replaces the prompt or the window.
+  ///
+  /// An open outcome takes keys as they do, so it closes, unless the window shows its evidence.
+  mutating func setOverlay(_ newOverlay: Overlay?) {
+    overlay = newOverlay
+    if !(window is EvidenceWindow) { presentation.closeOutcome() }
+  }
+
+  /// Closes the window with an outcome's evidence, and leaves the outcome as it is.
+  mutating func closeEvidence() {
+    if window is EvidenceWindow { overlay = nil }
   }
 
   /// The time to wait for the next ``Input/tick``; nil if the interface is idle and needs no ticks.

@@ -175,7 +175,7 @@ extension Model {
       reportBreakpoint()
       showNoticeIfLessonBranched()
     }
-    if work.wasTypedAtPrompt { overlay = nil }
+    if work.wasTypedAtPrompt { returnToTab() }
   }
 
   /// Reports that `work` has failed.
@@ -196,7 +196,7 @@ extension Model {
     }
     showError(error.description)
     if work.wasTypedAtPrompt {
-      overlay = .prompt
+      setOverlay(.prompt)
       prompt.rejectionReason = error.description
     }
     return false
@@ -233,7 +233,7 @@ extension Model {
     workQueue.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
     // Leave the prompt open between pasted commands, because it may be showing the previous
     // command's error.
-    if workQueue.progress != nil, workQueue.currentWork != nil { overlay = nil }
+    if workQueue.progress != nil, workQueue.currentWork != nil { returnToTab() }
     refreshDerivedState(previousState)
     return effect
   }

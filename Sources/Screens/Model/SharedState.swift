@@ -15,7 +15,7 @@ package protocol SharedState {
   var teachingAids: TeachingAids { get }
   var scenarioLibrary: ScenarioLibrary { get }
   var historyCache: HistoryLookupCache { get }
-  var openOutcome: OpenOutcome? { get }
+  var presentation: Presentation { get }
 }
 
 extension SharedState {
@@ -37,7 +37,7 @@ extension SharedState {
   /// The value is nil for a command from a lesson's script, and while a screen recording is being
   /// exported.
   var upcomingCommand: Command? {
-    guard let command = history.nextCommand, !display.isForRecording, teachingAids.answer == nil
+    guard let command = history.nextCommand, !display.isForRecording, presentation.answer == nil
     else { return nil }
     // Ignore a request at step 0, because the program sends one automatically when a simulation
     // starts.
@@ -74,10 +74,20 @@ extension SharedState {
       == true
   }
 
+  /// Whether the open lesson or exercise is showing a graded task that the user has solved.
+  var hasSolvedTask: Bool {
+    lesson?.assignmentProgress.map { $0.attempt.assignment.isGraded && $0.attempt.isSolved } == true
+  }
+
+  /// The question that `O` answers and `U` takes back; a lesson's next stop ends it.
+  var currentQuestion: AskedQuestion? {
+    history.currentQuestion.flatMap { $0.opensSession || $0.start >= stepOfLatestStop ? $0 : nil }
+  }
+
   /// The quiz or lesson question on the screen, if there is one.
   package var activeQuestion: ActiveQuestion? {
     if let quizSession = teachingAids.quizSession { return quizSession.activeQuestion }
-    guard let lesson, let lessonStopIndex = lesson.latestStopIndex(in: history) else { return nil }
+    guard let lesson, let lessonStopIndex = latestStopIndex else { return nil }
     return lesson.activeQuestion(at: lessonStopIndex)
   }
 
@@ -87,7 +97,7 @@ extension SharedState {
   var currentLessonDisplay: LessonDisplaySettings {
     if let settings = teachingAids.exportedLessonDisplay { return settings }
     guard let lesson else { return LessonDisplaySettings() }
-    let stop: Int? = lesson.latestStopIndex(in: history)
+    let stop: Int? = latestStopIndex
     let settings: LessonDisplaySettings = lesson.displaySettingsByStop[stop ?? 0]
     return stop.map { lesson.reachedStops[$0].step } == history.step
       ? settings : settings.withoutHighlights

@@ -11,12 +11,12 @@ extension Model {
   mutating func beginOutcome(
     to purpose: OutcomeJob.Purpose = .show, ignoresLaterCommands: Bool = false
   ) {
-    if teachingAids.answer?.lessonStop != nil { return resumeLessonAnswer(at: .max) }
+    if presentation.isPlayingLessonAnswer { return resumeLessonAnswer(at: .max) }
     let hasLinesToPlay: Bool = lesson.map { !$0.isOver } ?? false
     let isAtStartOfFile: Bool = hasPlainFile && hasLinesToPlay && history.end == 0
     if isAtStartOfFile {
       lesson?.awaitsOutcome = true
-      return goToNextStop()
+      return moveInLesson(nextLessonMove)
     }
     do throws(CommandError) {
       if isBeforeLessonsFirstStep {
@@ -52,7 +52,7 @@ extension Model {
         let question: AskedQuestion? = currentQuestion
         show(outcome, on: newHistory, remark: job.remark)
         if let question { listShownOutcome(of: question) }
-      case .explained(let causes): shownOutcome?.add(causes)
+      case .explained(let causes): presentation.addCauses(causes)
       }
     } catch {
       return showError(error.description)
@@ -67,8 +67,7 @@ extension Model {
       let id: Int? =
         continuesList ? idOfCurrentQuestion : nil
       let next: PartList.Entry? = id.flatMap { parts.neighbour(1, of: $0) }
-      playShownOutcome()
-      teachingAids.answer?.nextPartID = next?.id
+      playShownOutcome(beforePart: next?.id)
     case .playLessonAnswer(let stop, let question, let round):
       playLessonAnswer(to: question, atStop: stop, from: round)
     }
@@ -81,33 +80,45 @@ extension Model {
     playback.undoLog.record(from: startStep, in: history)
     let text: String? = comparesProtocols ? "this is the outcome in \(world.protocolName)" : remark
     notice = text.map { Notice($0) }
-    shownOutcome = ShownOutcome(outcome, askedAt: questionStep, from: startStep, in: history)
-    window = OutcomeWindow()
-    teachingAids.answer = nil
-    playback.shownRound = nil
+    returnToTab()
+    presentation.open(ShownOutcome(outcome, askedAt: questionStep, from: startStep, in: history))
     if let round = ShownRound(lastSince: startOfAnswer(askedAt: questionStep), in: history) {
-      show(round, comingFrom: history.step)
+      presentation.show(round, in: history)
     }
   }
 
-  /// Shows the outcome at the end of its answer, which may have begun before the causes were known.
-  mutating func reopen(_ shown: ShownOutcome) {
-    shownOutcome = shown
-    window = OutcomeWindow()
-    if shown.isSearching { workQueue.outcome = OutcomeJob(explaining: shown.outcome, in: history) }
+  /// Goes on looking for the open outcome's causes, if its answer began before they were known.
+  mutating func resumeSearchForCauses() {
+    guard let shown = openOutcome?.shown, shown.isSearching else { return }
+    workQueue.outcome = OutcomeJob(explaining: shown.outcome, in: history)
   }
 
   mutating func stopSearchForCauses() {
     guard isSearchingForCauses else { return }
     workQueue.outcome = nil
-    shownOutcome?.isSearching = false
+    presentation.stopWaitingForCauses()
   }
 
-  /// Forgets an outcome that the user has left, and stops a search that no window waits for.
-  mutating func refreshOutcome() {
-    if let shown = shownOutcome, !shown.isCurrent(in: history) { shownOutcome = nil }
-    let isOpen: Bool = window is OutcomeWindow || window is TurningPointsWindow
-    if shownOutcome == nil || !isOpen { stopSearchForCauses() }
+  mutating func listTurningPoints() {
+    if let shownOutcome { window = TurningPointsWindow(shownOutcome) }
+  }
+
+  mutating func swapQuorums() {
+    guard presentation.isOutcomeOpen else { return }
+    let scene: Scene = Scene(self)
+    guard OutcomeQuorums(scene, in: BodyLayout(scene).tabContent) != nil else {
+      return showError(
+        "the quorums do not fit; press \(keys.name(of: .explainProgress)) to see them")
+    }
+    presentation.swapQuorums()
+    closeEvidence()
+  }
+
+  /// Forgets what the user has moved away from, and stops a search that nothing on screen waits for.
+  mutating func refreshPresentation() {
+    presentation.follow(history)
+    let listsTurningPoints = shownOutcome != nil && window is TurningPointsWindow
+    if !presentation.isOutcomeOpen, !listsTurningPoints { stopSearchForCauses() }
   }
 
   /// Continues the trial runs whose results the screen waits for; returns true if one is ready to draw.

@@ -19,7 +19,9 @@ extension Model {
   /// Returns any action that the caller must carry out, such as saving a file or quitting.
   package mutating func handleLine(_ line: String, output: (String) -> Void) -> UpdateEffect {
     func printLine(_ text: String) { output(text.escapingControlCharacters) }
-    (overlay, notice, display.isPlainMode) = (nil, nil, true)
+    returnToTab()
+    notice = nil
+    display.isPlainMode = true
     guard line.utf8.count <= Self.maxLineLength else {
       output("the line has \(line.utf8.count) bytes, but the limit is \(Self.maxLineLength)")
       return .none
@@ -34,13 +36,13 @@ extension Model {
     }
     if startsTask(line) { _ = perform(.next, [], printLine) }
     let startPosition: Moment = positionInHistory(ofStep: history.step)
-    let startStop: Int? = lesson?.latestStopIndex(in: history)
+    let startStop: Int? = latestStopIndex
     let effect: UpdateEffect = respond(to: line, printLine)
-    overlay = nil
+    returnToTab()
     printNotice(output)
     let hasMoved: Bool = positionInHistory(ofStep: history.step) != startPosition
     let hasReachedOtherStop: Bool =
-      isAtLatestStop && lesson?.latestStopIndex(in: history) != startStop
+      isAtLatestStop && latestStopIndex != startStop
     if hasMoved, !hasReachedOtherStop, upcomingCommand != nil {
       plainModeModel.commentary.upcomingCommandTexts.forEach(printLine)
     }
@@ -135,7 +137,7 @@ extension Model {
     notice = nil
     guard let report = window as? TextWindow, report.linesAreParagraphs else { return }
     for line in report.lines { output(line.escapingControlCharacters) }
-    overlay = nil
+    returnToTab()
   }
 
   /// Prints the introductory lines that precede the first input.

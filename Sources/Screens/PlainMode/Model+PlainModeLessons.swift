@@ -8,18 +8,27 @@ internal import Simulation
 
 /// Prints a lesson's stops in plain mode.
 extension Model {
-  /// Runs the lesson until it next waits for the user, and prints the result.
-  ///
-  /// If no lesson is open, advances by one event instead.
-  mutating func advanceAndPrint(_ printLine: (String) -> Void) -> UpdateEffect {
-    guard lesson != nil else {
-      return runAndPrintSteps(printLine) { $0.performAndRefresh(.forward) }
+  /// Goes to the next or the previous stop, and prints it; without stops, Enter runs one event.
+  mutating func moveAndPrint(_ key: StopKey, _ printLine: (String) -> Void) -> UpdateEffect {
+    guard let stopMove = stopMove(for: key) else {
+      if key == .enter { return runAndPrintSteps(printLine) { $0.performAndRefresh(.forward) } }
+      moveInLesson(nil)
+      return .none
     }
-    let lessonStopCountBefore = lesson?.reachedStops.count
-    let effect = moveInLesson(printLine) { $0.update(.key(.character(" "))) }
-    if lesson?.reachedStops.count != lessonStopCountBefore || notice == nil {
-      printNarration(printLine)
+    func move(_ model: inout Model) -> UpdateEffect {
+      let before = model.stateSnapshot
+      defer { model.refreshDerivedState(before) }
+      return model.move(stopMove)
     }
+    if case .otherPart = stopMove { return move(&self) }
+    let stopCount = lesson?.reachedStops.count
+    if case .stopOfAnswer = stopMove {
+      defer { roundLines.forEach(printLine) }
+      return move(&self)
+    }
+    let leavesAnswer = key == .pageUp && presentation.answer != nil
+    let effect = leavesAnswer ? move(&self) : moveInLesson(printLine, move)
+    if lesson?.reachedStops.count != stopCount || notice == nil { printNarration(printLine) }
     return effect
   }
 
@@ -27,8 +36,8 @@ extension Model {
   func printNarration(_ printLine: (String) -> Void) {
     // The job that finds a stop's answer prints it.
     guard !isWorking else { return }
-    if teachingAids.answer?.lessonStop != nil { return roundLines.forEach(printLine) }
-    guard let lesson, lesson.isTaught, let lessonStopIndex = lesson.latestStopIndex(in: history)
+    if presentation.isPlayingLessonAnswer { return roundLines.forEach(printLine) }
+    guard let lesson, lesson.isTaught, let lessonStopIndex = latestStopIndex
     else { return }
     let drawing: LessonDrawing = LessonDrawing(scene: Scene(plainModeModel))
     let text: String =

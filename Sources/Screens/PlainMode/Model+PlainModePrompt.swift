@@ -90,7 +90,7 @@ extension Model {
     case .query(let query):
       answerWithEvidence(query).forEach(printLine)
       return .none
-    case .search(.outcome) where teachingAids.answer?.lessonStop != nil:
+    case .search(.outcome) where presentation.isPlayingLessonAnswer:
       defer { roundLines.forEach(printLine) }
       return submitToPrompt(line, printLine)
     case .file, .search: return submitToPrompt(line, printLine)
@@ -137,10 +137,10 @@ extension Model {
   private mutating func executeAndPrint(classroomLine line: String, _ printLine: (String) -> Void)
     -> UpdateEffect
   {
-    let previousLessonStopIndex: Int? = lesson?.latestStopIndex(in: history)
+    let previousLessonStopIndex: Int? = latestStopIndex
     let effect: UpdateEffect = moveInLesson(printLine) { $0.submitToPrompt(line, printLine) }
     guard effect == .none else { return effect }
-    if lesson?.latestStopIndex(in: history) != previousLessonStopIndex {
+    if latestStopIndex != previousLessonStopIndex {
       printNarration(printLine)
     } else if notice == nil {
       printQuestion(printLine)
@@ -198,7 +198,7 @@ extension Model {
 
   /// Types the line into the prompt, presses Enter, and reports any error.
   mutating func submitToPrompt(_ line: String, _ printLine: (String) -> Void) -> UpdateEffect {
-    overlay = .prompt
+    setOverlay(.prompt)
     prompt.replace(with: line)
     let effect: UpdateEffect = update(.key(.enter))
     if let error = prompt.error { printError(error, in: line, printLine) }

@@ -7,7 +7,7 @@ extension Model {
   /// The sentence of the round or stop that has just been reached, or else the outcome.
   var roundLines: [String] {
     guard let round = shownRound else { return [] }
-    guard let answer = teachingAids.answer, answer.stops[answer.index].step == history.step else {
+    guard let answer = presentation.answer, answer.stops[answer.index].step == history.step else {
       return ["step \(history.step), \(world.now.roundedSecondsText) s: \(round.sentences[0])"]
     }
     let lines: [String] =
@@ -15,17 +15,5 @@ extension Model {
       ? answer.outcome.resultLines(exactTimeFormatter) : [round.sentences[0]]
     return ["# stop \(answer.index + 1) of \(answer.stops.count): \(lines[0])"] + lines.dropFirst()
       + (answer.index == 0 ? ["press Enter for the next stop, or type `previous`"] : [])
-  }
-
-  mutating func moveThroughAnswerAndPrint(_ direction: Int, _ printLine: (String) -> Void) {
-    let before: (moment: Moment, world: World) = stateSnapshot
-    moveThroughAnswer(direction)
-    refreshDerivedState(before)
-    guard notice == nil else { return }
-    if teachingAids.answer == nil {
-      printNarration(printLine)
-    } else {
-      roundLines.forEach(printLine)
-    }
   }
 }

@@ -117,20 +117,10 @@ extension Model {
   mutating func perform(
     _ command: PlainModeCommand, _ arguments: [String], _ printLine: (String) -> Void
   ) -> UpdateEffect {
-    if command == .next || command == .previous,
-      let place = placeInOtherPart(command == .next ? 1 : -1)
-    {
-      return .openPart(place)
-    }
     switch command {
-    case .next where movesThroughAnswer(1): moveThroughAnswerAndPrint(1, printLine)
-    case .previous where movesThroughAnswer(-1): moveThroughAnswerAndPrint(-1, printLine)
     case .round: return executeAndPrint("next round", printLine)
-    case .next: return advanceAndPrint(printLine)
-    case .previous:
-      let effect = moveInLesson(printLine) { $0.performAndRefresh(.goBackInLesson) }
-      if notice == nil { printNarration(printLine) }
-      return effect
+    case .next: return moveAndPrint(.enter, printLine)
+    case .previous: return moveAndPrint(.pageUp, printLine)
     case .forward, .backward:
       playback.skippedEventCount = 0
       _ = performAndRefresh(.stepToSignificantEvent(command == .forward ? 1 : -1))

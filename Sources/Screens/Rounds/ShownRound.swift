@@ -52,29 +52,3 @@ extension ShownRound {
     self.init(step: history.step, sentences: isRecent ? words.sentences : words.sentences(at: time))
   }
 }
-
-extension SharedState {
-  var shownRound: ShownRound? {
-    guard let (round, branchID) = playback.shownRound, round.step == history.step,
-      branchID == history.branches[history.branch].id
-    else { return nil }
-    return round
-  }
-}
-
-extension Model {
-  /// Shows the round that ends at the current step, to which the user has moved from `step`.
-  mutating func showCurrentRound(comingFrom step: Int) {
-    guard history.step > 0, let round = history.round(after: history.step - 1),
-      round.lastStep == history.step
-    else { return }
-    show(ShownRound(round, in: history), comingFrom: step)
-  }
-
-  /// Shows a round's sentence, and after a move forwards lets its messages travel.
-  mutating func show(_ round: ShownRound, comingFrom step: Int) {
-    playback.shownRound = (round, history.branches[history.branch].id)
-    guard step < history.step, preferences.showsAnimations, let start = round.start else { return }
-    animate(StepAnimation(overRoundFrom: history.world(at: step), notBefore: start))
-  }
-}

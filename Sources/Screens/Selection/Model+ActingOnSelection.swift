@@ -27,7 +27,7 @@ extension Model {
   ///
   /// Call this before opening a window that describes the selected replica, such as `StateWindow`.
   mutating func selectRecipientOfSelectedMessage() {
-    guard overlay == nil, case .messageCopy(let copy) = selection, case .replica(let id) = copy.to
+    guard tabTakesKeys, case .messageCopy(let copy) = selection, case .replica(let id) = copy.to
     else {
       return
     }

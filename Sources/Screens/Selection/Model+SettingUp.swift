@@ -141,13 +141,14 @@ extension Model {
     history.store(question)
     playback.undoLog.record(from: question.start, in: history)
     leaveTour(unlessItExpects: commands[0])
-    (overlay, isRunning) = (nil, false)
+    returnToTab()
+    isRunning = false
     noteUserAction()
     let more: String = commands.count > 1 ? "; and \(commands.count - 1) more" : ""
     showCommandNotice(
       name?.text ?? commands[0].text + more, display.isPlainMode ? sentences[0] : nil, work)
-    show(
-      ShownRound(step: history.step, sentences: sentences, sequence: n), comingFrom: history.step)
+    presentation.show(
+      ShownRound(step: history.step, sentences: sentences, sequence: n), in: history)
     return true
   }
 }

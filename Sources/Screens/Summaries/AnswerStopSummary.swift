@@ -31,7 +31,7 @@ extension Model {
   /// Plays the answers that the lesson has reached, and returns their stops.
   package mutating func answerStopsOfLesson() -> [AnswerStopSummary] {
     guard let lesson else { return [] }
-    defer { leaveLessonAnswer() }
+    defer { presentation.leaveLessonAnswer() }
     self.lesson?.narrations = lesson.scenario.narrations(for: .webPage)
     return lesson.reachedStops.indices.filter { lesson.answerLineIndex(ofStop: $0) != nil }.flatMap
     {
@@ -41,8 +41,10 @@ extension Model {
   }
 
   private mutating func takeAnswerStops(titled title: String?) -> [AnswerStopSummary] {
-    guard let answer = teachingAids.answer.take() else { return [] }
-    (playback.shownRound, notice) = (nil, nil)
+    guard let answer = presentation.answer else { return [] }
+    leaveAnswer()
+    presentation.hideRound()
+    notice = nil
     history.seek(answer.stops[answer.stops.count - 1].step)
     let quorums: TabSummary? = answer.outcome.overlap.map {
       OverlapDrawing(scene: Scene(self), overlap: $0).summary
@@ -69,6 +71,6 @@ extension Model {
   /// Lets the summaries show the whole cluster, and at the stop's step its sequence number.
   package mutating func useDisplaySettings(of stop: AnswerStopSummary) {
     teachingAids.exportedLessonDisplay = LessonDisplaySettings()
-    playback.shownRound = (stop.round, history.branches[history.branch].id)
+    presentation.show(stop.round, in: history)
   }
 }

@@ -67,7 +67,7 @@ extension Model {
       moment.step > 0 ? previousWorld : nil, false, true
     )
     if let lessonStopIndex {
-      lesson?.lastVisitedStopIndex = lessonStopIndex
+      presentation.visitStop(lessonStopIndex)
       applyLessonDisplaySettings()
     }
     _ = update(.resize(size))
@@ -86,7 +86,7 @@ extension Model {
     }
     // The selection of an earlier stop must not decide what this one shows.
     (cursor, tabs[MessageTab.self]) = (ScreenSelection(), MessageTab())
-    lesson?.lastVisitedStopIndex = stopIndex
+    presentation.visitStop(stopIndex)
     applyLessonDisplaySettings()
     _ = update(.resize(minimumScreenSize))
     finishHistoryScans()

@@ -11,7 +11,8 @@ extension Model {
   }
 
   mutating func startOver() -> UpdateEffect {
-    (overlay, isRunning) = (nil, false)
+    returnToTab()
+    isRunning = false
     teachingAids.tour = nil
     return .startOver
   }
@@ -55,7 +56,8 @@ extension Model {
     replace(with: other)
     display = ownDisplay
     scenarioLibrary.openFilePath = other.openFilePath
-    (overlay, isRunning) = (nil, false)
+    returnToTab()
+    isRunning = false
     _ = update(.resize(display.size))
   }
 }

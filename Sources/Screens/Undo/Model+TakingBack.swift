@@ -56,13 +56,6 @@ extension Model {
 }
 
 extension SharedState {
-  var stepOfLatestStop: Int {
-    if let answer = lesson?.currentAnswer(in: history) { return answer.stops[0].step }
-    return lesson.flatMap { lesson in
-      lesson.latestStopIndex(in: history).map { lesson.reachedStops[$0].step }
-    } ?? 0
-  }
-
   var noFaultToTakeBackReason: String {
     history.faults.isEmpty
       ? "there is no fault to take back on this branch"

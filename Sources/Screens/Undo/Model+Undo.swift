@@ -104,7 +104,7 @@ extension Model {
   /// Pauses, and notes the state that `redo` returns to.
   mutating func beginUndo() {
     isRunning = false
-    if window?.showsCurrentStep != true { overlay = nil }
+    if window?.showsCurrentStep != true { returnToTab() }
     actionLog.activity = .undo
     actionLog.stateBeforeInput = undoableState
     actionLog.branchCountBeforeUndo = history.branches.count
@@ -132,7 +132,8 @@ extension Model {
   }
 
   mutating func redo() -> UpdateEffect {
-    (overlay, isRunning) = (nil, false)
+    returnToTab()
+    isRunning = false
     guard let undo = actionLog.undos.popLast() else { return .none }
     guard let state = undo.undoneState else { return .returnToLaterSession }
     guard let branch = history.index(ofBranchAt: state.position) else {

@@ -7,10 +7,10 @@ internal import Simulation
 /// Asks "what if", and records the question in the history.
 extension Model {
   mutating func toggleWhatIfMenu() {
-    guard !(window is WhatIfWindow) else { return overlay = nil }
+    guard !(window is WhatIfWindow) else { return returnToTab() }
     let menu: WhatIfWindow = WhatIfWindow(
       about: selection, in: self, afterQuestionAt: stepOfAnsweredQuestion)
-    if overlay == nil, let id = selection.replica { selectReplica(id) }
+    if tabTakesKeys, let id = selection.replica { selectReplica(id) }
     window = menu
     suspendRun()
   }
@@ -21,11 +21,6 @@ extension Model {
     let lastCommand: Int = history.stepOfLastCommand(upTo: history.step) ?? 0
     let step: Int = max(currentQuestion?.end ?? 0, lastCommand, stepOfLatestStop)
     return step < history.step ? step : nil
-  }
-
-  /// The question that `O` answers and `U` takes back; a lesson's next stop ends it.
-  var currentQuestion: AskedQuestion? {
-    history.currentQuestion.flatMap { $0.opensSession || $0.start >= stepOfLatestStop ? $0 : nil }
   }
 
   /// Records a command that a key or the prompt has just given.
@@ -63,7 +58,7 @@ extension Model {
     record(question, isFollowUp: isRepair || plan.joinsQuestionAt != nil)
     playback.undoLog.record(from: question.start, in: history)
     for command in plan.commands { leaveTour(unlessItExpects: command) }
-    overlay = nil
+    returnToTab()
     let remark: String? = warning ?? plan.remark ?? (playback.isSuspended ? nil : hint(.outcome))
     showCommandNotice(plan.commands.summary, remark, work)
     pauseIfCommandsStopRun(after: question.start)

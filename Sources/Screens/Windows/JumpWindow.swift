@@ -70,7 +70,7 @@ struct JumpWindow: ListWindow {
     let width = (items.dropFirst(lessonStopCount).map { title($0).columns }.max() ?? 0) + 2
     var lines: [ListContent.Line] = []
     if let lesson = scene.lesson {
-      let currentLessonStopIndex = lesson.latestStopIndex(in: scene.history)
+      let currentLessonStopIndex = scene.latestStopIndex
       for lessonStopIndex in 0..<lessonStopCount {
         let currentPositionMarker =
           lessonStopIndex == currentLessonStopIndex ? text(scene.glyphs.currentPosition) : " "

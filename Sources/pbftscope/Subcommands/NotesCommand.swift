@@ -89,7 +89,7 @@ struct NotesCommand: ParsableCommand {
     let savedStop: Int? = run.session?.screen?.details[.stop].flatMap { $0 > 0 ? $0 - 1 : nil }
     do throws(LanguageError) {
       var notes = SpeakerNotes(
-        try LessonOutline(scenario), at: savedStop ?? lesson.latestStopIndex(in: run.history))
+        try LessonOutline(scenario), at: savedStop ?? model.latestStopIndex)
       guard let id = model.playingPartID else { return (notes.text, scenario.metadata.minutes) }
       notes.nextPart = model.parts.neighbour(1, of: id)?.part.title
       return (notes.text, model.parts.lecture.metadata.minutes)

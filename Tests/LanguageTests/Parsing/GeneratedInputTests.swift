@@ -179,7 +179,7 @@ import Testing
         if let notice = model.notice, notice.isError {
           expectReadableMessage(notice.text, "\(key)")
         }
-        guard model.overlay != nil else { continue }
+        guard !model.tabTakesKeys else { continue }
         for key in [Key.down, .enter] { _ = model.update(.key(key)) }
         _ = draw(model, size)
       }

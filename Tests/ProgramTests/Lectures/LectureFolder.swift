@@ -87,7 +87,7 @@ extension HeadlessProgram {
   /// Presses Space until no stop is left, and calls `body` after each press.
   mutating func present(_ body: (HeadlessProgram) -> Void = { _ in }) {
     for _ in 0..<1_000 {
-      if [nil, .run, .requestAndRun, .endOfLecture].contains(model.spaceJob) { return }
+      if [nil, .run, .requestAndRun, .move(.afterLecture)].contains(model.spaceJob) { return }
       type(" ")
       #expect(!(model.notice?.isError ?? false), "\(screen.text)")
       body(self)

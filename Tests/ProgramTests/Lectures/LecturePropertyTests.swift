@@ -38,13 +38,13 @@ import Testing
         (asks ? Self.questions : Self.otherActions).randomElement(using: &random))
       let known = program.model.parts.entries.map(\.id)
       program.type(keys)
-      program.model.overlay = nil
+      program.model.returnToTab()
       if asks { program.type("O") }
       typed += keys + (asks ? "O|" : "|")
       if asks, let new = program.model.parts.entries.last, !known.contains(new.id) {
         captions[new.id] = program.caption
       }
-      program.model.overlay = nil
+      program.model.returnToTab()
       program.model.isRunning = false
       program.model.cursor = ScreenSelection()
     }

@@ -162,7 +162,7 @@ import Testing
     driver.press(.function(1))
     #expect(driver.shows("Keys and legend"))
     driver.press(.escape)
-    #expect(driver.model.overlay == nil && driver.press(.control("c")) == .quit)
+    #expect(driver.model.tabTakesKeys && driver.press(.control("c")) == .quit)
   }
 
   @Test func `the guided tour and on-screen hints show the user's custom key bindings`() throws {

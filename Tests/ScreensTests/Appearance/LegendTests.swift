@@ -31,7 +31,7 @@ import Testing
       // Replace the placeholder `#?` with the ID of the newest message in flight.
       let newestID = driver.model.world.inFlight.map(\.id).max() ?? 0
       driver.command(line.replacing("#?", with: "#\(newestID)"))
-      #expect(driver.model.overlay == nil, "\(line): \(driver.text)")
+      #expect(driver.model.tabTakesKeys, "\(line): \(driver.text)")
     }
     let explainedSymbols = Self.legendSymbols(driver.model)
     for size in [Size(columns: 64, rows: 20), Size(columns: 160, rows: 45)] {

@@ -14,7 +14,7 @@ import Testing
     driver.type(":step")
     driver.press(.down)
     driver.press(.enter)
-    #expect(driver.model.overlay == nil && driver.model.history.step == step + 1)
+    #expect(driver.model.tabTakesKeys && driver.model.history.step == step + 1)
   }
 
   @Test

@@ -22,7 +22,7 @@ import Testing
     _ = driver.model.update(.paste("load 300ms\n\n  run 20s\r\n# a remark\ncrash R0\nstep 5"))
     driver.finishPendingWork()
     for line in lines where !line.hasPrefix("name") { typingDriver.command(line) }
-    #expect(driver.model.world == typingDriver.model.world && driver.model.overlay == nil)
+    #expect(driver.model.world == typingDriver.model.world && driver.model.tabTakesKeys)
     #expect(driver.text.containsWords("ran 4 pasted lines"))
   }
 
@@ -68,7 +68,7 @@ import Testing
       driver.press(.control("u"))
       driver.type("step")
       driver.press(.enter)
-      #expect(driver.model.overlay == nil)
+      #expect(driver.model.tabTakesKeys)
     }
   }
 

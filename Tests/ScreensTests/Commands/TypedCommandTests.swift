@@ -18,7 +18,7 @@ import Testing
     var (driver, canonicalDriver) = (try ScreenDriver(), try ScreenDriver())
     driver.command(line)
     #expect(
-      driver.model.overlay == nil && driver.model.notice?.text == expectedEcho)
+      driver.model.tabTakesKeys && driver.model.notice?.text == expectedEcho)
     let canonicalCommands = expectedEcho.replacing(" (3 times)", with: "")
     for _ in 0..<(canonicalCommands == expectedEcho ? 1 : 3) {
       for command in canonicalCommands.split(separator: "; ") {

@@ -26,13 +26,13 @@ struct FooterTests {
     #expect(!footer.contains("quit") && footer.hasSuffix("Esc close"))
     driver.pressKeys("c")
     #expect(footer.contains("c crash R0") == (driver.commands == ["crash R0"]))
-    #expect(footer.contains("c crash R0") == (driver.model.overlay == nil))
+    #expect(footer.contains("c crash R0") == (driver.model.tabTakesKeys))
   }
 
   @Test func homeLeavesAnOutcomeForTheStart() throws {
     var driver = try ScreenDriver("")
     driver.press(.character("O"), .home)
-    #expect(driver.model.overlay == nil && driver.model.history.step == 1)
+    #expect(driver.model.tabTakesKeys && driver.model.history.step == 1)
   }
 
   @Test(arguments: ["d", "e", "u", "f"]) func aCrashedReplicaGetsNoOtherFault(key: String) throws {

@@ -57,7 +57,7 @@ import Testing
     for round in 0..<Sweep.count(60, atLeast: 16) {
       driver.command(Self.randomFaultCommand(&randomSource, replicaCount))
       // A rejected command leaves the prompt open, so close it.
-      if driver.model.overlay != nil { driver.press(.escape) }
+      if !driver.model.tabTakesKeys { driver.press(.escape) }
       let faultyLinks = driver.model.world.networkFaults.flatMap(\.links)
       let customTimeoutReplicas = driver.model.world.replicas.filter {
         $0.settings.viewChangeTimeout != driver.model.world.settings.viewChangeTimeout
@@ -108,7 +108,7 @@ import Testing
     for round in 0..<Sweep.count(400) {
       driver.command(Self.randomFaultCommand(&randomSource, replicaCount))
       // A rejected command leaves the prompt open, so close it.
-      if driver.model.overlay != nil { driver.press(.escape) }
+      if !driver.model.tabTakesKeys { driver.press(.escape) }
       let network = NetworkSummary(driver.model.world)
       if !network.partitionSides.isEmpty { partitionCount += 1 }
       var linksInSummary: Set<[String]> = []

@@ -44,7 +44,7 @@ import Testing
           "duplicate #\(id)",
           "back 9", "run 700ms", "fire R\(replica) view-change",
         ]))
-      if driver.model.overlay != nil { driver.press(.escape) }
+      if !driver.model.tabTakesKeys { driver.press(.escape) }
       driver.press(.step, times: randomSource.integer(below: 4 * replicaCount))
       driver.press(.tab, times: randomSource.integer(below: 3))
       driver.resize(80 + randomSource.integer(below: 100), 24 + randomSource.integer(below: 30))

@@ -29,7 +29,7 @@ struct StillScreenTests {
       if round.isMultiple(of: 2) { run.driver.press(.right) } else { run.advance() }
       // Without quorums, violations appear below the tab.
       if round == usualRoundCount / 2 { run.driver.command("rule quorum off") }
-      run.driver.model.overlay = nil
+      run.driver.model.returnToTab()
       for tab in Tab.allCases where !movedTabs.contains(tab) && (tab != .compare || round < 12) {
         var driver = run.driver
         driver.model.cursor.tab = tab

@@ -33,7 +33,7 @@ import Testing
     byEnter.press(.down, .enter)
     try driver.click(on: "Rules")
     #expect([driver, byKey, byEnter].map(\.model.tab) == [.rules, .timeline, .quorums])
-    #expect([driver, byKey, byEnter].allSatisfy { $0.model.overlay == nil })
+    #expect([driver, byKey, byEnter].allSatisfy { $0.model.tabTakesKeys })
   }
 
   @Test func `a large screen keeps the network behind the slash`() throws {

@@ -46,7 +46,7 @@ import Testing
     driver.type(String(repeating: "节点", count: 50) + "尾")
     #expect(driver.shows("节点节点尾_"))
     driver.press(.enter)
-    #expect(driver.model.overlay == nil)
+    #expect(driver.model.tabTakesKeys)
   }
 
   @Test func `the prompt enforces its length limit when many combining accents are pasted`()

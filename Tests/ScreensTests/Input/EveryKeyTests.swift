@@ -25,7 +25,7 @@ import Testing
     _ = driver.model.update(.resize(Size(columns: 120, rows: 40)))
     for line in lines {
       driver.command(line)
-      #expect(driver.model.overlay == nil, "\(line): \(driver.model.prompt)")
+      #expect(driver.model.tabTakesKeys, "\(line): \(driver.model.prompt)")
     }
     return driver
   }
@@ -57,7 +57,7 @@ import Testing
           let isScreenUnchanged = driver.render(120, 40) == screenBefore
           #expect(
             response != .none || driver.model.notice != nil || !isScreenUnchanged
-              || driver.model.overlay != nil,
+              || !driver.model.tabTakesKeys,
             "\(key) (\(entry.shortTitle)) on the page \(tab), \(state.name)")
         }
       }
@@ -72,7 +72,7 @@ import Testing
   func `in a window, every key does something or shows why not`(opening: String) throws {
     var start = try ScreenDriver("", "step 8", "crash R1", "step 5", "back 9", "crash R2", "step 3")
     start.pressKeys(opening)
-    try #require(start.model.overlay != nil)
+    try #require(!start.model.tabTakesKeys)
     let keys: [Key] = [
       .up, .down, .left, .right, .home, .end, .pageUp, .pageDown, .tab, .backTab, .enter,
       .backspace,
@@ -82,7 +82,7 @@ import Testing
     for key in keys {
       var driver = start
       // The second press meets the end of a list, or a value that is already set.
-      for _ in 1...2 where driver.model.overlay != nil {
+      for _ in 1...2 where !driver.model.tabTakesKeys {
         driver.model.notice = nil
         let before = driver.render(80, 24)
         let effect = driver.press(key)

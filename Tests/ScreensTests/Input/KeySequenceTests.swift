@@ -238,7 +238,7 @@ import Testing
     }
     // The first Esc closes the help window, and the second returns to the Cluster tab.
     driver.press(.escape)
-    #expect(driver.model.overlay == nil && driver.model.tab == .timeline)
+    #expect(driver.model.tabTakesKeys && driver.model.tab == .timeline)
     driver.press(.escape)
     #expect(driver.model.tab == .cluster)
   }

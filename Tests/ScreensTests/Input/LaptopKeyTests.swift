@@ -55,7 +55,7 @@ import Testing
     driver.model.applyPreferences(DisplayPreferences(parsing: "key F6 replay"))
     driver.type("  N")
     for key in keys { driver.press(key) }
-    #expect(driver.model.lesson?.latestStopIndex(in: driver.model.history) == stop)
+    #expect(driver.model.latestStopIndex == stop)
     #expect(driver.model.tab == (stop == 0 ? .network : .cluster))
   }
 

@@ -35,7 +35,7 @@ import Testing
     driver.pressKeys("down up tab enter")
     #expect(driver.model.history.end == 1)
     driver.pressKeys("esc")
-    #expect(driver.model.overlay == nil && driver.model.activeFilter?.isEmpty != false)
+    #expect(driver.model.tabTakesKeys && driver.model.activeFilter?.isEmpty != false)
   }
 
   @Test func `a search in the help window finds keyboard shortcuts and protocol notation`()

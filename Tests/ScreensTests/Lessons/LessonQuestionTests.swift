@@ -137,7 +137,7 @@ import Testing
       if stopIndex == stop { for key in "c3cn" { driverWithInput.press(.character(key)) } }
       // During a question, typing may open the answer prompt, which must be closed before the
       // lesson can continue.
-      if driverWithInput.model.overlay != nil { driverWithInput.press(.escape) }
+      if !driverWithInput.model.tabTakesKeys { driverWithInput.press(.escape) }
       driverWithoutInput.press(.character(" "))
       driverWithInput.press(.character(" "))
     }

@@ -43,7 +43,7 @@ import Testing
       #expect(isAnswered || page.hasSuffix(details), "\(context): \(page)")
       read += isAnswered ? page : String(page.dropLast(details.count))
       pageCount += 1
-      guard driver.model.spaceJob == .nextPageOfStop else { break }
+      guard case .move(.page) = driver.model.spaceJob else { break }
       #expect(driver.words(of: "footer").contains("space more"), "\(context)")
       driver.type(" ")
     }

@@ -130,7 +130,7 @@ import Testing
     let note = String(repeating: "n", count: Note.maxTextLength)
     _ = driver.model.update(.paste(note))
     driver.press(.character("\""), .enter)
-    #expect(driver.model.overlay == nil && !driver.model.isRunning)
+    #expect(driver.model.tabTakesKeys && !driver.model.isRunning)
     #expect(driver.model.history.step == step && driver.model.history.note(at: step) == note)
   }
 
@@ -142,7 +142,7 @@ import Testing
     let noticeEnding = "lesson is open; press S to list the demos"
     driver.press(.character("["))
     #expect(driver.shows(shortNotice))
-    driver.model.goToPreviousStop()
+    driver.model.moveInLesson(driver.model.previousLessonMove)
     for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       let text = driver.render(columns, rows).text
       let unwrappedText = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -222,7 +222,7 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.step, times: 6)
     driver.command("note \"look\"")
-    #expect(driver.shows(" note  \"look\"") && driver.model.overlay == nil)
+    #expect(driver.shows(" note  \"look\"") && driver.model.tabTakesKeys)
     driver.command("break R1 prepared 1")
     #expect(driver.shows("breakpoint set: R1 prepared 1"))
     driver.command("name calm")

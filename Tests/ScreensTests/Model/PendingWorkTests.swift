@@ -22,7 +22,7 @@ import Testing
     #expect(driver.model.isWorking && driver.model.tickInterval == .seconds(0))
     let initialStep = driver.model.history.step
     driver.runPendingWork(milliseconds: 50)
-    #expect(driver.model.history.step > initialStep && driver.model.overlay == nil)
+    #expect(driver.model.history.step > initialStep && driver.model.tabTakesKeys)
     let stepText = driver.model.history.step.withThousandsSeparators
     #expect(driver.text.containsWords("running: step \(stepText), "))
     #expect(driver.text.containsWords("of 99,999 s") && driver.text.containsWords("Esc stops"))

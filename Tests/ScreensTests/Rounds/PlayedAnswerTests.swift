@@ -19,7 +19,7 @@ import Testing
     repeat {
       driver.press(steps.count.isMultiple(of: 2) ? .character(" ") : .pageDown)
       steps.append(driver.model.history.step)
-    } while driver.model.window == nil && steps.count < 20
+    } while driver.model.tabTakesKeys && steps.count < 20
     #expect((4...14).contains(steps.count) && steps == steps.sorted())
     driver.expectWholeOutcome(outcome.paragraphs + (outcome.overlap == nil ? [] : ["in both"]))
     #expect(
@@ -42,7 +42,7 @@ import Testing
     for keys in ["esc", "1 c", "U"] {
       var copy = driver
       copy.pressKeys(keys)
-      #expect(copy.model.teachingAids.answer == nil, "\(keys)")
+      #expect(copy.model.presentation.answer == nil, "\(keys)")
     }
   }
 
@@ -72,7 +72,7 @@ import Testing
     for (index, outcome) in outcomes.enumerated() {
       driver.command("play-answer \(index + 1)")
       driver.expect("What if ")
-      #expect(outcome != nil && driver.model.teachingAids.answer?.outcome.paragraphs == outcome)
+      #expect(outcome != nil && driver.model.presentation.answer?.outcome.paragraphs == outcome)
     }
     #expect(driver.model.history.stepCount == stepCount)
     driver.command("play-answer 9")

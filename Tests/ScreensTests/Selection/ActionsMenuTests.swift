@@ -66,7 +66,7 @@ import Testing
       "x Drop", "w Hold back",
       "X Drop all 3 copies", "Ctrl-X Drop all 3 copies and any resent")
     driver.pressKeys("X")
-    #expect(driver.model.overlay == nil && driver.commands.last == "drop each NEW-VIEW R1>* v1")
+    #expect(driver.model.tabTakesKeys && driver.commands.last == "drop each NEW-VIEW R1>* v1")
     driver.expect("3 NEW-VIEWs to R0, R2 and R3 are lost", "R2:[lost]")
   }
 

@@ -72,7 +72,7 @@ import Testing
     var driversBySelection: [SelectedItem: ScreenDriver] = [start.model.selection: start]
     var discoveryOrder = [start.model.selection]
     func recordIfNew(_ driver: ScreenDriver) {
-      guard driver.model.tab == start.model.tab, driver.model.overlay == nil,
+      guard driver.model.tab == start.model.tab, driver.model.tabTakesKeys,
         driver.model.history.step == start.model.history.step,
         case let selection = driver.model.selection, driversBySelection[selection] == nil
       else { return }
@@ -81,7 +81,7 @@ import Testing
     }
     for key in [Key.down, .up, .tab, .character("/")] {
       var driver = start
-      for _ in 0..<24 where driver.model.overlay == nil {
+      for _ in 0..<24 where driver.model.tabTakesKeys {
         driver.press(key)
         recordIfNew(driver)
       }

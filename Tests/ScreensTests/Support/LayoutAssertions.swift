@@ -27,7 +27,7 @@ func expectValidLayout(
   // While a search is active, typed letters go to the search, so the footer shows no letter
   // shortcuts.
   let isSearching = model.activeFilter != nil
-  let isOverlayOpen = model.overlay != nil
+  let isOverlayOpen = !model.tabTakesKeys
   #expect(
     footer.contains(
       isOverlayOpen ? "Esc close" : isSearching ? " help  Ctrl-C quit" : "? help"),

@@ -9,7 +9,7 @@ extension Model {
   func shownWindow<Kind: Window>(_ kind: Kind.Type) -> Kind? { window as? Kind }
 
   /// A textual dump of the open window, which tests compare to detect a change.
-  var windowStateDump: String { String(describing: overlay) }
+  var windowStateDump: String { String(describing: (overlay, openOutcome?.isSwapped)) }
 
   /// The rows of the Ladder tab, which shows a message sequence diagram.
   var ladderTabRows: LadderRowLoader { tabs[LadderTab.self].rowLoader }

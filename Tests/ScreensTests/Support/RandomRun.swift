@@ -32,7 +32,7 @@ struct RandomRun {
     for line in [commands[number(in: 0...commands.count - 1)], "run \(number(in: 10...900))ms"] {
       driver.command(line)
       driver.finishPendingWork()
-      if driver.model.overlay != nil { driver.press(.escape) }
+      if !driver.model.tabTakesKeys { driver.press(.escape) }
     }
   }
 }

@@ -109,7 +109,7 @@ extension ScreenDriver {
     resize(80, 24)
     for line in commands {
       command(line)
-      try #require(model.overlay == nil, "\(line): \(text)")
+      try #require(model.tabTakesKeys, "\(line): \(text)")
     }
     dismissNotice()
   }

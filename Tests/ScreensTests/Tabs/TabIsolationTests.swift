@@ -15,7 +15,7 @@ import Testing
     let statesBefore = otherTabStates()
     for binding in tab.definition.keys {
       driver.press(binding.keys[0], times: 2)
-      if driver.model.overlay != nil { driver.press(.escape) }
+      if !driver.model.tabTakesKeys { driver.press(.escape) }
       #expect(driver.model.tab == tab && otherTabStates() == statesBefore, "\(binding.label)")
     }
   }

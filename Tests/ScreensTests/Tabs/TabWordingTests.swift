@@ -72,7 +72,7 @@ import Testing
     var driver: ScreenDriver = try ScreenDriver("\(settings) seed=\(seed)")
     for line in Self.faultScenarioCommands(driver.model.world.settings, seed) {
       driver.command(line)
-      try #require(driver.model.overlay == nil, "\(line): \(driver.text)")
+      try #require(driver.model.tabTakesKeys, "\(line): \(driver.text)")
       guard line.hasPrefix("run") else { continue }
       for name in Self.itemsWithoutDescription(driver.scene) {
         fail("\(name) has no description", seed)

@@ -28,7 +28,7 @@ import Testing
   private func rounds(_ script: String, in settings: String = "") throws -> String {
     var driver = try outcome(script, in: settings)
     driver.type(" ")
-    let stops = try #require(driver.model.teachingAids.answer).stops
+    let stops = try #require(driver.model.presentation.answer).stops
     return stops.dropFirst(2).map { _ in
       driver.type(" ")
       return driver.words(of: "commentary")

@@ -24,7 +24,7 @@ import Testing
     guard caption != shown.paragraphs.joined(separator: " ") else { return }
     var opened = driver
     opened.type("y")
-    let window = try #require(opened.model.window as? OutcomeWindow)
+    let window = try #require(opened.model.window as? EvidenceWindow)
     let lines = window.lines(for: BodyLayout(opened.scene).tabArea, opened.scene)
     #expect(
       lines.map(\.text).joined(separator: " ").containsWords(

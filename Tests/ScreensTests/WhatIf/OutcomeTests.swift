@@ -211,7 +211,7 @@ import Testing
     try driver.ask(keys)
     driver.press(.left)
     #expect(
-      driver.model.history.step == 2 && driver.model.overlay == nil && driver.model.history.end > 40
+      driver.model.history.step == 2 && driver.model.tabTakesKeys && driver.model.history.end > 40
     )
   }
 
@@ -275,7 +275,7 @@ import Testing
     #expect(
       !driver.model.world.isCrashed(ReplicaID(3)) && !driver.model.world.networkFaults.isEmpty)
     try driver.ask("U")
-    #expect(driver.model.world.networkFaults.isEmpty && driver.model.overlay == nil)
+    #expect(driver.model.world.networkFaults.isEmpty && driver.model.tabTakesKeys)
   }
 
   @Test(arguments: ["b7\n", "b7\nO", "btimeout 5s\nO", "b7\ncOU", "b7\nbnext check\nOU"])
@@ -345,7 +345,7 @@ import Testing
     try driver.ask("b\n")
     driver.expectPhrases(["type :outcome"])
     try driver.ask("O")
-    #expect(driver.model.history.step == 3 && driver.model.overlay == nil)
+    #expect(driver.model.history.step == 3 && driver.model.tabTakesKeys)
   }
 
   @Test func `plain mode asks and answers in words`() throws {

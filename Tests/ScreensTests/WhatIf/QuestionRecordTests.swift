@@ -86,7 +86,7 @@ import Testing
     try driver.ask(keys)
     driver.expectPhrases(["undid `restart R2`", "1 command left"])
     try driver.ask("U")
-    #expect(driver.model.overlay == nil && driver.model.world.faultCount == 2)
+    #expect(driver.model.tabTakesKeys && driver.model.world.faultCount == 2)
     try driver.ask("3rO")
     #expect(driver.model.hasSolvedTask)
   }

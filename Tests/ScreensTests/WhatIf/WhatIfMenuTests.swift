@@ -44,7 +44,7 @@ import Testing
     var driver = try ScreenDriver("", "cut R1>R3")
     let faults = driver.model.world.networkFaults
     try driver.ask("b\(words)\n")
-    #expect(driver.model.overlay == nil && driver.model.world.networkFaults == faults)
+    #expect(driver.model.tabTakesKeys && driver.model.world.networkFaults == faults)
   }
 
   @Test func `the arrows choose the moment of a crash`() throws {
@@ -94,7 +94,7 @@ import Testing
     var driver = try ScreenDriver("")
     try driver.ask("blose commit")
     driver.press(.left, .backTab, .right, .backTab, .right, .right, .enter)
-    #expect(driver.commands == ["lose COMMIT R1>R0 33%"] && driver.model.overlay == nil)
+    #expect(driver.commands == ["lose COMMIT R1>R0 33%"] && driver.model.tabTakesKeys)
   }
 
   @Test func `clicks change a field, decline the set-up and apply`() throws {
@@ -155,7 +155,7 @@ import Testing
       guard plan.problem == nil, item.actsOnCluster, plan.effect == .none else { continue }
       var model = driver.model
       model.ask(plan.question)
-      #expect(model.overlay == nil && model.history.step > before, "\(item.title)")
+      #expect(model.tabTakesKeys && model.history.step > before, "\(item.title)")
       #expect(
         try plan.lines.map { try Command(parsing: $0, in: Vocabulary(model.world.configuration)) }
           == plan.commands)

@@ -69,7 +69,7 @@ import Testing
     let forkStep = driver.model.history.lastCommonStep(
       driver.model.history.branch, window.otherBranch)
     driver.press(.enter)
-    #expect(driver.model.overlay == nil && driver.model.history.branch == window.otherBranch)
+    #expect(driver.model.tabTakesKeys && driver.model.history.branch == window.otherBranch)
     #expect(driver.model.history.step == forkStep + 2)
   }
 
@@ -87,14 +87,14 @@ import Testing
       window.otherBranch == driver.model.tabs[TimelineTab.self].selectedBranch
         && window.otherBranch != driver.model.history.branch)
     driver.press(.character("v"))
-    #expect(driver.model.overlay == nil)
+    #expect(driver.model.tabTakesKeys)
   }
 
   @Test func `the comparison window does not open if the history has only one branch`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("v"))
     #expect(
-      driver.model.overlay == nil
+      driver.model.tabTakesKeys
         && driver.shows("there is only one branch; go back, do something different"))
   }
 

@@ -60,7 +60,7 @@ import Testing
     driver.press(.end, .home, .up, .down)
     #expect(driver.model.shownWindow(JumpWindow.self)?.selectedItemIndex == 1)
     driver.press(.character("p"))
-    #expect(driver.model.overlay == nil)
+    #expect(driver.model.tabTakesKeys)
   }
 
   @Test

@@ -13,7 +13,7 @@ import Testing
     driver.press(.character("1"), .character("y"))
     #expect(driver.shows("Why R1 has not committed seq 1"))
     driver.press(.character("y"))
-    #expect(driver.model.overlay == nil)
+    #expect(driver.model.tabTakesKeys)
   }
 
   @Test
@@ -44,7 +44,7 @@ import Testing
     driver.press(.character("2"))
     #expect(driver.shows("Why R2"))
     driver.press(.escape)
-    #expect(driver.model.overlay == nil)
+    #expect(driver.model.tabTakesKeys)
   }
 
   @Test func `the Why window names the protocol rule behind the most recent event`() throws {

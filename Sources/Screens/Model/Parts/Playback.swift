@@ -25,8 +25,6 @@ package struct Playback: Sendable {
   var skippedEventCount: Int = 0
   /// Whether the mouse button is held on the timeline bar.
   var isScrubbing: Bool = false
-  /// The round that the user has just moved to, with the ID of its branch.
-  var shownRound: (round: ShownRound, branchID: Int)?
   var undoLog: UndoLog = UndoLog()
   /// Whether the program still holds the session that a question or a new start has replaced.
   var hasEarlierSession: Bool = false

@@ -2,17 +2,13 @@ package import Scenarios
 internal import Language
 package import Simulation
 
-/// The teaching aids that are active: a lesson, a quiz, an answer or the tour.
+/// The teaching aids that are active: a lesson, a quiz or the tour.
 package struct TeachingAids: Sendable {
   @CopyOnWrite package internal(set) var lesson: Lesson?
-  /// The page that is shown of a stop that is too long for its panel, from 0.
-  var pageOfStop: Int = 0
   /// The entry of the list that the lesson is.
   package internal(set) var shownEntry: PartList.ShownEntry?
   /// The quiz in progress, if any.
   @CopyOnWrite var quizSession: QuizSession?
-  /// The answer that is being played, if any.
-  @CopyOnWrite var answer: PlayedAnswer?
   /// The tour for new users.
   package internal(set) var tour: Tour?
   /// The display settings of the frame that is being exported, instead of the latest lesson stop's.

@@ -94,7 +94,7 @@ struct ClusterLayout {
 
   /// Returns whether the lesson or the `values` command asks for something that only the cards show.
   private static func needsCards(_ scene: Scene, _ size: LogRowSize) -> Bool {
-    guard scene.teachingAids.answer == nil else { return false }
+    guard scene.presentation.answer == nil else { return false }
     if scene.showsValues { return true }
     let pointed: LessonHighlights = scene.pointedItems
     return !pointed.isEmpty

@@ -17,7 +17,7 @@ extension SharedState {
       !$0.parts.isEmpty && ($0.opensSession || $0.start >= stop ?? 0)
     }
     // While an answer plays, the branch stands for that question and not for a later one.
-    let playedStep: Int? = index == history.branch ? teachingAids.answer?.stops[0].step : nil
+    let playedStep: Int? = index == history.branch ? presentation.answer?.stops[0].step : nil
     let question: String? = asked.last { $0.followUpStart < max(playedStep ?? .max, 1) }.map {
       history.words(of: $0, addedOn: index).escapingControlCharacters
     }

@@ -75,7 +75,7 @@ extension TimelineDrawing {
 extension TimelineTab {
   func summary(in scene: Scene) -> TabSummary? {
     // List each branch only as far as the lesson has shown it by now.
-    let stopCount: Int = scene.lesson?.latestStopIndex(in: scene.history).map { $0 + 1 } ?? 0
+    let stopCount: Int = scene.latestStopIndex.map { $0 + 1 } ?? 0
     let stops: [Moment] = (scene.lesson?.lessonStopPositions ?? []).prefix(stopCount).compactMap(
       \.self)
     let rows: [[[Span]]] = scene.history.branches.enumerated().compactMap { index, branch in

@@ -84,7 +84,7 @@ extension Scene {
     guard let lesson else { return false }
     let isSolved: Bool = lesson.assignmentProgress?.attempt.isSolved ?? false
     if lesson.taskStopIndex != nil, !isSolved { return true }
-    let lastLine: Int? = lesson.latestStopIndex(in: history).flatMap(lesson.lineIndex(ofStop:))
+    let lastLine: Int? = latestStopIndex.flatMap(lesson.lineIndex(ofStop:))
     return lesson.scenario.lines.dropFirst(lastLine.map { $0 + 1 } ?? 0).contains {
       if case .lesson(.ask) = $0.statement { true } else { false }
     }

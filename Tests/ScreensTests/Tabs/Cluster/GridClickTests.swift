@@ -55,7 +55,7 @@ import Testing
       driver.press(.escape, .escape)
       driver.click(Position(x: paneRegion.x + (paneRegion.columns >= 28 ? 5 : 1), y: y))
       #expect(
-        driver.model.overlay == nil && driver.model.notice?.text.contains("seq 1 selected") == true)
+        driver.model.tabTakesKeys && driver.model.notice?.text.contains("seq 1 selected") == true)
       driver.press(.character("Q"))
       #expect(driver.model.shownSequence == cell.sequence)
     }

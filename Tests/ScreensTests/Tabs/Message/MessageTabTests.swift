@@ -111,7 +111,7 @@ import Testing
     driver.press(.down)
     #expect(driver.shows(": alter #\(id) n 2"))
     driver.press(.enter)
-    #expect(driver.model.overlay == nil)
+    #expect(driver.model.tabTakesKeys)
     #expect(
       driver.model.world.inFlight.first { $0.id == id }?.message.sequence == SequenceNumber(2))
     #expect(driver.shows("seq 2") && driver.shows("altered") && driver.shows("2 versions"))
@@ -148,7 +148,7 @@ import Testing
       #expect(driver.model.history.step == step)
     }
     driver.press(.enter)
-    #expect(driver.model.overlay == nil && driver.shows("#\(id) was lost at"))
+    #expect(driver.model.tabTakesKeys && driver.shows("#\(id) was lost at"))
   }
 
   @Test

@@ -239,7 +239,7 @@ import Testing
       driver.quorumStatusContains(
         "R1 has discarded its messages for seq 5, because checkpoint 5 is stable"))
     driver.press(.enter, .enter)
-    #expect(driver.model.notice?.isError == true && driver.model.overlay == nil)
+    #expect(driver.model.notice?.isError == true && driver.model.tabTakesKeys)
     try expectGolden(driver.render(80, 24), "quorums-discarded-80x24")
   }
 

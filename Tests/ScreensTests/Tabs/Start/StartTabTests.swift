@@ -104,7 +104,7 @@ import Testing
       driver.press(.down, times: downPresses)
       if setting == "K" { driver.press(.up) }
       driver.press(.enter)
-      #expect(driver.model.overlay == nil)
+      #expect(driver.model.tabTakesKeys)
     }
     driver.goToRow("latency")
     driver.press(.enter)
@@ -239,9 +239,9 @@ import Testing
       driver.press(.enter)
       let valuePosition = try #require(driver.firstPosition(of: "5   f = 1"))
       driver.click(valuePosition)
-      #expect(driver.model.overlay != nil)
+      #expect(!driver.model.tabTakesKeys)
       driver.click(valuePosition)
-      #expect(driver.model.overlay == nil)
+      #expect(driver.model.tabTakesKeys)
       #expect(driver.render(columns, rows).text.contains("n              5"))
     }
   }

@@ -204,7 +204,7 @@ import Testing
     var driver = try ScreenDriver(settings)
     for line in lines.split(separator: "; ") {
       driver.command(String(line))
-      try #require(driver.model.overlay == nil, "\(line): \(driver.text)")
+      try #require(driver.model.tabTakesKeys, "\(line): \(driver.text)")
     }
     driver.pressKeys("V")
     return driver
