@@ -52,8 +52,7 @@ package struct LectureExporter: Sendable {
     var model: Model = Model(
       history: History(part.scenario.configuration), lesson: Lesson(part.scenario))
     model.workQueue.isInterruptRequested = { !isWanted() }
-    model.go(to: .end)
-    if let notice = model.notice, notice.isError { throw ExportError(notice.text) }
+    do throws(InputRefusal) { try model.go(to: .end) } catch { throw ExportError(error.reason) }
     var exporter = RunExporter(
       model.history, lesson: model.lesson, name: part.title, options: options)
     exporter.shouldContinue = { _ in isWanted() }

@@ -4,18 +4,19 @@ internal import PromptLanguage
 /// Implements `help TOPIC`, where the topic is a command, a command alias or the name of a key
 /// binding.
 extension Model {
-  mutating func showHelp(on topic: String) -> UpdateEffect {
+  mutating func showHelp(on topic: String) throws(InputRefusal) -> UpdateEffect {
     if topic.isEmpty || topic.lowercased() == "keys" {
       notice = Notice(
         "type \(keys.typing("help commands")) to list the commands, or \(keys.typing("help crash")) for one of them"
       )
-      return closePromptAndPerform(.help)
+      return try closePromptAndPerform(.help)
     }
-    if let lines = help(on: topic) {
-      window = TextWindow(title: "help \(topic)", lines: lines)
-    } else {
-      prompt.rejectionReason = noHelpMessage(on: topic)
+    let word = CommandWord.entries.first { $0.name == topic.lowercased() }
+    guard var lines = help(on: topic) ?? word.map({ [$0.helpLine] }) else {
+      throw InputRefusal.line(noHelpMessage(on: topic))
     }
+    if let difference = word?.difference { lines.append(difference) }
+    window = TextWindow(title: "help \(topic)", lines: lines)
     return .none
   }
 

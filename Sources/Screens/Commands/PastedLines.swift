@@ -3,12 +3,14 @@ internal import Language
 
 /// Lines pasted at the `:` prompt; each runs as if it had been typed.
 struct PastedLines: Hashable, Sendable {
-  fileprivate(set) var totalLineCount: Int
+  var totalLineCount: Int
   /// What the notices call one of the lines.
-  fileprivate var noun: String = "pasted line"
+  var noun: String = "pasted line"
   /// The number of lines that have been submitted to the prompt so far.
-  fileprivate(set) var submittedLineCount = 0
-  fileprivate var remainingLines: ArraySlice<String>
+  var submittedLineCount = 0
+  var remainingLines: ArraySlice<String>
+  /// Why the last submitted line has failed, which may be known only after its work or its effect.
+  var refusal: InputRefusal?
 
   /// Splits a text into lines, and drops the blank lines and comment lines.
   init(_ text: String) {
@@ -24,12 +26,11 @@ extension Model {
   /// Runs pasted text line by line, or inserts it at the prompt if it has no line break.
   ///
   /// If the prompt has an unclosed quotation mark, the text is inserted even if it has line breaks.
-  mutating func paste(_ text: String) -> UpdateEffect {
+  mutating func paste(_ text: String) throws(InputRefusal) -> UpdateEffect {
     // A paste that reaches the size limit has been truncated, perhaps in the middle of a command.
     guard text.utf8.count < Input.maxPasteBytes else {
-      prompt.rejectionReason =
-        "the pasted text is too long; paste less than 1 MB, or open it as a file"
-      return .none
+      throw InputRefusal.line(
+        "the pasted text is too long; paste less than 1 MB, or open it as a file")
     }
     guard text.contains(where: \.isNewline), !Self.isQuotationOpen(prompt.editor.textBeforeCursor)
     else {
@@ -64,8 +65,8 @@ extension Model {
   /// If `workQueue.runsWorkInSlices` is set, each call runs at most one line.
   mutating func runPastedLines() -> UpdateEffect {
     while workQueue.currentWork == nil, !workQueue.awaitsJob, var lines = workQueue.pastedLines {
-      if lines.submittedLineCount > 0, let problem = lastLineProblem {
-        reportPasteFailure(problem, at: lines)
+      if lines.submittedLineCount > 0, let refusal = lines.refusal {
+        reportPasteFailure(refusal, at: lines)
         return .none
       }
       guard let line = lines.remainingLines.popFirst() else {
@@ -76,40 +77,29 @@ extension Model {
         return .none
       }
       lines.submittedLineCount += 1
+      lines.refusal = nil
       workQueue.pastedLines = lines
       setOverlay(.prompt)
       notice = nil
       prompt.replace(with: line)
-      guard line.utf8.count <= Self.maxLineLength else {
-        prompt.rejectionReason =
-          "the line has \(line.utf8.count) bytes, but the limit is \(Self.maxLineLength)"
-        continue
-      }
-      let effect = submitPrompt()
+      var effect = UpdateEffect.none
+      do throws(InputRefusal) {
+        try Self.checkLength(of: line)
+        effect = try submitPrompt()
+      } catch { report(error) }
       if effect == .quit { workQueue.pastedLines = nil }
       if effect != .none || workQueue.runsWorkInSlices { return effect }
     }
     return .none
   }
 
-  /// The error message for the last submitted line, or nil if the line succeeded.
-  ///
-  /// For a parse error the message is empty, because `prompt.error` holds the details.
-  private var lastLineProblem: String? {
-    if isPromptOpen {
-      if prompt.error != nil { return "" }
-      if let rejection = prompt.rejectionReason { return rejection }
-    }
-    return notice.flatMap { $0.isError ? $0.text : nil }
-  }
-
   /// Stops running pasted lines, and shows the error at the prompt.
   ///
   /// If several lines were pasted, also reports how many ran and how many were skipped.
-  private mutating func reportPasteFailure(_ message: String, at lines: PastedLines) {
+  private mutating func reportPasteFailure(_ refusal: InputRefusal, at lines: PastedLines) {
     workQueue.pastedLines = nil
     setOverlay(.prompt)
-    if prompt.error == nil { prompt.rejectionReason = message }
+    if prompt.error == nil { prompt.rejectionReason = refusal.reason }
     let skippedCount = lines.remainingLines.count
     guard lines.totalLineCount > 1 else { return }
     prompt.pasteFailureNote =

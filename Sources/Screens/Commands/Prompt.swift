@@ -149,11 +149,11 @@ extension Model {
     return world.describeEffect(of: change)
   }
 
-  mutating func handlePaletteKey(_ key: Key) -> UpdateEffect {
+  mutating func handlePaletteKey(_ key: Key) throws(InputRefusal) -> UpdateEffect {
     let before: Prompt = prompt
     switch key {
     case .escape: returnToTab()
-    case .enter: return submitPrompt()
+    case .enter: return try submitPrompt()
     case .tab: complete()
     case .up: movePaletteSelection(-1)
     case .down: movePaletteSelection(1)
@@ -226,13 +226,13 @@ extension Model {
     return isOpen && !isEscaped
   }
 
-  mutating func submitPrompt() -> UpdateEffect {
+  mutating func submitPrompt() throws(InputRefusal) -> UpdateEffect {
     if let selectedItemIndex = prompt.selectedIndex {
       let choices = paletteItems
       guard selectedItemIndex < choices.count else { return .none }
       switch choices[selectedItemIndex] {
       case .completion(let completion): prompt.complete(with: completion)
-      case .key(let binding): return closePromptAndPerform(binding.action)
+      case .key(let binding): return try closePromptAndPerform(binding.action)
       }
       return .none
     }
@@ -242,7 +242,7 @@ extension Model {
       return .none
     }
     (prompt.error, prompt.rejectionReason) = (nil, nil)
-    return execute(line: typedText)
+    return try execute(line: typedText)
   }
 
   /// Looks up a key binding by its label, among the bindings that have no equivalent command.

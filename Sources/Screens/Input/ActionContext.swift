@@ -19,13 +19,15 @@ struct ActionContext {
   ///
   /// Only tabs that scan a long history in chunks set this. Other tabs leave it at `.max`.
   var lastScannedStep: Int = .max
-  fileprivate var deferredActions: [DeferredAction] = []
+  private(set) var refusal: InputRefusal?
+  private(set) var deferredActions: [DeferredAction] = []
 
   var world: World { scene.world }
   var history: History { scene.history }
   var layout: BodyLayout { BodyLayout(scene) }
 
-  mutating func showError(_ reason: String) { notice = Notice(error: reason) }
+  /// Refuses the input; `Model.withContext` throws the refusal once the handler has returned.
+  mutating func showError(_ reason: String) { refusal = InputRefusal(reason) }
   mutating func request(_ deferredActions: DeferredAction...) {
     self.deferredActions += deferredActions
   }
@@ -37,8 +39,8 @@ struct ActionContext {
   {
     let newIndex = min(max(index + distance, 0), count - 1)
     if newIndex == index {
-      notice = Notice(
-        error: count == 1
+      showError(
+        count == 1
           ? "there is only one \(itemName)"
           : "this is the \(distance < 0 ? "first" : "last") \(itemName)")
     }
@@ -47,8 +49,11 @@ struct ActionContext {
 }
 
 extension ActionContext {
-  /// Creates a context for trying a handler, whose changes are then discarded.
-  init(_ scene: Scene) { self.init(scene: scene, cursor: scene.cursor, display: scene.display) }
+  init(_ scene: Scene) {
+    self.scene = scene
+    cursor = scene.cursor
+    display = scene.display
+  }
 }
 
 /// A change that an input handler requests, and that is performed after the handler returns.
@@ -74,12 +79,16 @@ indirect enum DeferredAction {
 }
 
 extension Model {
-  /// Runs `body` on a tab's state, and then performs the actions that `body` requested.
-  @discardableResult
+  /// Does the same as `updateTabs` for the state of one tab.
   mutating func update<Owner: TabDefinition>(
     _ owner: Owner.Type, _ body: (inout Owner, inout ActionContext) -> Void
-  ) -> UpdateEffect {
-    withContext { body(&$0.tabs[owner], &$1) }
+  ) {
+    updateTabs { body(&$0.tabs[owner], &$1) }
+  }
+
+  /// Lets tabs follow a change that goes ahead whatever they reply.
+  mutating func updateTabs(_ body: (inout Model, inout ActionContext) -> Void) {
+    do throws(InputRefusal) { try withContext(body) } catch { report(error) }
   }
 
   /// Runs `body` with a new `ActionContext`, then applies the changes and actions that `body`
@@ -90,38 +99,48 @@ extension Model {
   @discardableResult
   mutating func withContext(
     isPlain: Bool = false, _ body: (inout Model, inout ActionContext) -> Void
-  ) -> UpdateEffect {
-    let (deferredActions, lastScannedStep): ([DeferredAction], Int)
+  ) throws(InputRefusal) -> UpdateEffect {
+    let deferredActions: [DeferredAction]
+    let refusal: InputRefusal?
     // The `Scene` holds a reference to the history. This scope releases it before the history
     // changes, which avoids a copy-on-write.
     do {
-      var context = ActionContext(
-        scene: Scene(isPlain ? plainModeModel : self), cursor: cursor, display: display,
-        notice: notice)
+      var context = ActionContext(Scene(isPlain ? plainModeModel : self))
+      context.display = display
+      context.notice = notice
       body(&self, &context)
       (cursor, display, notice) = (context.cursor, context.display, context.notice)
-      (deferredActions, lastScannedStep) = (context.deferredActions, context.lastScannedStep)
+      historyCache.recordProgress(context.lastScannedStep, in: history)
+      deferredActions = context.deferredActions
+      refusal = context.refusal
     }
-    historyCache.recordProgress(lastScannedStep, in: history)
-    return deferredActions.map { perform(deferredAction: $0) }.last ?? .none
+    var effect = UpdateEffect.none
+    for action in deferredActions { effect = try perform(deferredAction: action) }
+    if let refusal { throw refusal }
+    return effect
   }
 
-  private mutating func perform(deferredAction: DeferredAction) -> UpdateEffect {
+  private mutating func perform(deferredAction: DeferredAction) throws(InputRefusal) -> UpdateEffect
+  {
     switch deferredAction {
-    case .action(let action): return perform(action)
-    case .command(let command): performCommand(command)
-    case .applyAndClose(let commands): if performCommands(commands) { returnToTab() }
-    case .ask(let question): ask(question)
-    case .historyCommand(let command): performHistoryCommand(command)
-    case .beginLongRunningCommand(let pendingWork): begin(pendingWork)
-    case .search(let command): beginSearch(command)
-    case .recordNearestMiss(let miss): recordNearestMiss(miss)
-    case .goToBranch(let branch): goToBranch(at: branch)
-    case .goToLessonStop(let stopIndex): goTo(stop: stopIndex)
-    case .goToPreviousLessonStop: moveInLesson(previousLessonMove)
-    case .playAnswer(let number): playAnswer(toQuestion: number)
-    case .parts(let command): return execute(command)
-    case .playChoice(let plan, let words): play(plan, asking: words)
+    case .action(let action): return try perform(action)
+    case .command(let command): try give(.chosen([command]))
+    case .applyAndClose(let commands):
+      try give(.chosen(commands))
+      returnToTab()
+    case .ask(let question): try give(.question(question))
+    case .historyCommand(let command): try performHistoryCommand(command)
+    case .beginLongRunningCommand(let pendingWork): try begin(pendingWork)
+    case .search(let command): try beginSearch(command)
+    case .recordNearestMiss(let miss): try recordNearestMiss(miss)
+    case .goToBranch(let branch): try goToBranch(at: branch)
+    case .goToLessonStop(let stopIndex): try goTo(stop: stopIndex)
+    case .goToPreviousLessonStop: try moveInLesson(previousLessonMove)
+    case .playAnswer(let number): try playAnswer(toQuestion: number)
+    case .parts(let command): return try execute(command)
+    case .playChoice(let plan, let words):
+      history.seek(plan.step)
+      try give(.setUp(LogSetUp(choice: plan, asking: words)))
     case .suspendRun: suspendRun()
     case .setSpeed(let speed): preferences.speed = speed
     case .open(let newWindow): window = newWindow

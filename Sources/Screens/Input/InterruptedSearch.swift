@@ -28,7 +28,7 @@ extension Model {
       tab == search.tab || activeFilter == nil
     else { return false }
     cursor.tab = search.tab
-    withContext { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
+    updateTabs { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
     return true
   }
 }

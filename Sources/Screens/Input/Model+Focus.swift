@@ -21,14 +21,14 @@ extension Model {
     cursor.client = id
   }
 
-  mutating func focus(on replicaIndex: Int) {
+  mutating func focus(on replicaIndex: Int) throws(InputRefusal) {
     guard replicaIndex < totalReplicaCount else {
       let lastIndex = totalReplicaCount - 1
-      return showError("there is no R\(replicaIndex); the replicas are R0 to R\(lastIndex)")
+      throw InputRefusal("there is no R\(replicaIndex); the replicas are R0 to R\(lastIndex)")
     }
     let wasAlreadySelected: Bool = selection == .replica(ReplicaID(replicaIndex))
     showReplica(ReplicaID(replicaIndex))
-    if wasAlreadySelected { showError("\(replica) is already selected") }
+    if wasAlreadySelected { throw InputRefusal("\(replica) is already selected") }
   }
 
   /// Selects a replica.
@@ -63,10 +63,10 @@ extension Model {
     }
   }
 
-  mutating func moveMessageSelection(by distance: Int) {
+  mutating func moveMessageSelection(by distance: Int) throws(InputRefusal) {
     let inFlight = world.inFlight
     guard !inFlight.isEmpty else {
-      return showError("no message is in flight; \(hint(.request))")
+      throw InputRefusal("no message is in flight; \(hint(.request))")
     }
     let currentIndex = inFlight.firstIndex { $0.id == cursor.selectedMessageID }
     let newIndex = cursor.focus == .messages ? (currentIndex ?? 0) + distance : currentIndex ?? 0

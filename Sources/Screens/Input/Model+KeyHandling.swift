@@ -1,107 +1,39 @@
-package import Cells
+internal import Cells
 internal import Language
 internal import PBFT
 internal import Scenarios
 internal import Simulation
 
 extension Model {
-  /// Updates the model for one input, and returns the side effect that the caller must perform.
-  ///
-  /// The model holds all state that is needed to draw the next frame.
-  package mutating func update(_ input: Input) -> UpdateEffect {
-    let input: Input = if case .key(let key) = input { .key(plainForm(of: key)) } else { input }
-    let stateBeforeInput = stateSnapshot
-    defer { refreshDerivedState(stateBeforeInput) }
-    // Cancel the current step's animation, so that the user's input does not have to wait for it.
-    if input != .tick { playback.stepAnimation = nil }
-    if isWorking, let response = handleInputWhileBusy(input) { return response }
-    if input != .tick { noteStateBeforeInput() }
-    switch input {
-    case .tick:
-      tick()
-      if isSearchingForCauses { continueOutcome() }
-      return .none
-    case .resize(let size):
-      display.size = size
-      return .redraw
-    case .backgroundColour(let isLight):
-      if preferences.themeFollowsTerminal {
-        preferences.theme = isLight ? Themes.light : Themes.dark
-      }
-      return .none
-    case .wideSymbols:
-      preferences.glyphs = .ascii
-      appendNotice("drawing in ASCII, because this terminal's symbols are two cells wide")
-      return .redraw
-    case .quit: return .quit
-    case .mouse(let mouse):
-      interruptedSearch = nil
-      return handle(mouse)
-    case .paste(let text):
-      // Pasted text is never interpreted as key presses.
-      return isPromptOpen ? paste(text) : .none
-    case .key(let key): return dispatch(withoutShiftInText(key))
-    }
-  }
-
   /// In a line of text, Shift makes no difference to an arrow.
   private func withoutShiftInText(_ key: Key) -> Key {
     guard isEditingFreeText || window?.search != nil else { return key }
     return key == .shiftLeft ? .left : key == .shiftRight ? .right : key
   }
 
-  private mutating func dispatch(_ key: Key) -> UpdateEffect {
+  mutating func handle(_ key: Key) throws(InputRefusal) -> UpdateEffect {
+    let key = withoutShiftInText(key)
     if key == .control("c") { return .quit }
     if key == .control("l") { return .redraw }
     if startsOverAnywhere(key) { return startOver() }
-    guard isPromptOpen else { return handle(key) }
+    guard isPromptOpen else { return try handleOutsidePrompt(key) }
     notice = nil
-    return handlePaletteKey(key)
+    return try handlePaletteKey(key)
   }
 
-  /// Brings the tabs, the lesson and the open window up to date after an input.
-  ///
-  /// Also continues to scan the history for the data that they display.
-  mutating func refreshDerivedState(_ beforeInput: (moment: Moment, world: World)) {
-    updatePreviousWorld(beforeInput)
-    refreshActionLog()
-    resumeRunAfterMenu()
-    historyCache.scannedUpToStep = nil
-    if selectedInFlightMessage == nil { cursor.focus = .replicas }
-    if !showsClients { cursor.client = nil }
-    refreshPlaybackAnimation()
-    withContext { model, context in
-      for tab in Tab.allCases { model.tabs[tab].refresh(&context) }
-    }
-    advanceTourIfStepDone()
-    refreshLesson()
-    refreshPresentation()
-    refreshBookmark()
-    refreshHeadline()
-    if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
-    refreshDiagnoses()
-    let requiredHistoryData: [HistoryLookup] =
-      [.watchedValues] + tabs[tab].requiredHistoryData(on: display)
-      + (window?.requiredHistoryData(in: Scene(self)) ?? [])
-      + (currentLessonDisplay.highlights.contains(.cluster(.overlap)) ? [.votes] : [])
-    for lookup in requiredHistoryData { historyCache.continueScan(lookup, in: history) }
-    refreshDiagram()
-  }
-
-  mutating func handle(_ key: Key) -> UpdateEffect {
+  private mutating func handleOutsidePrompt(_ key: Key) throws(InputRefusal) -> UpdateEffect {
     if continuesLessonRestart(key) { return .none }
     let hadNotice: Bool = notice != nil
     (notice, playback.skippedEventCount) = (nil, 0)
-    if tabTakesKeys, beginAnswer(with: key) { return .none }
-    if typeIntoFilter(key) { return .none }
+    if tabTakesKeys, try beginAnswer(with: key) { return .none }
+    if try typeIntoFilter(key) { return .none }
     var isHandled: Bool = false
-    let effect = withContext { isHandled = $0.offerToWindowOrOutcome(key, &$1) }
+    let effect = try withContext { isHandled = $0.offerToWindowOrOutcome(key, &$1) }
     if isHandled { return effect }
     guard let action = keys.action(for: key, on: tab) else {
-      showError(message(forUnbound: key))
-      return .none
+      throw InputRefusal(message(forUnbound: key))
     }
-    guard action == .close else { return performClosingWindow(action) }
+    guard action == .close else { return try performClosingWindow(action) }
     if !handleEscape(), !hadNotice {
       notice = Notice("there is nothing to close; press \(keys.name(of: .quit)) to quit")
     }
@@ -109,7 +41,7 @@ extension Model {
   }
 
   /// Performs the action of a key or a click, after closing a window that has no use for it.
-  mutating func performClosingWindow(_ action: Action) -> UpdateEffect {
+  mutating func performClosingWindow(_ action: Action) throws(InputRefusal) -> UpdateEffect {
     // While a window is open, the quit key closes only the window.
     if action == .quit, !tabTakesKeys {
       returnToTab()
@@ -121,7 +53,7 @@ extension Model {
       returnToTab()
       presentation.dismissOutcome()
     }
-    return perform(action)
+    return try perform(action)
   }
 
   private func message(forUnbound key: Key) -> String {
@@ -144,34 +76,37 @@ extension Model {
   }
 
   /// Performs the action of a key or click, or shows why the action is unavailable.
-  mutating func perform(_ action: Action) -> UpdateEffect {
+  mutating func perform(_ action: Action) throws(InputRefusal) -> UpdateEffect {
     if let rejection = world.isAvailable(action)
       ? tabs[tab].rejectionReason(of: action) : world.pbftOnlyMessage
     {
-      showError(rejection)
-      return .none
+      throw InputRefusal(rejection)
     }
     switch action {
-    case .forward: stepForward()
-    case .back: performHistoryCommand(.back(1))
+    case .forward: try stepForward()
+    case .back: try performHistoryCommand(.back(1))
     case .stepToSignificantEvent(let direction):
-      if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
-    case .pageUpOrDown(let direction): return moveToStopOrStep(isForwards: direction > 0)
-    case .next(let target): begin(PendingWork(.next(target), in: history))
-    case .previous(let target): performHistoryCommand(.previous(target))
-    case .moveOnTimeline(let distance): moveOnTimelineBar(by: distance)
-    case .goToStart: goToInitialPosition()
-    case .goToEnd: goToEnd()
-    case .continueOrPause: return performSpaceJob()
-    case .goBackInLesson: return goToPreviousStopOrListFaults()
-    case .compareBranches: toggleBranchComparison()
+      if direction > 0 {
+        try skipToNextSignificantStep()
+      } else {
+        try skipToPreviousSignificantStep()
+      }
+    case .pageUpOrDown(let direction): return try moveToStopOrStep(isForwards: direction > 0)
+    case .next(let target): try begin(PendingWork(.next(target), in: history))
+    case .previous(let target): try performHistoryCommand(.previous(target))
+    case .moveOnTimeline(let distance): try moveOnTimelineBar(by: distance)
+    case .goToStart: try goToInitialPosition()
+    case .goToEnd: try goToEnd()
+    case .continueOrPause: return try performSpaceJob()
+    case .goBackInLesson: return try goToPreviousStopOrListFaults()
+    case .compareBranches: try toggleBranchComparison()
     case .toggleJumpMenu: toggle(JumpWindow())
     case .invariants: window = InvariantsWindow()
-    case .outcome: beginOutcome()
+    case .outcome: try beginOutcome()
     case .listTurningPoints: listTurningPoints()
-    case .swapQuorums: swapQuorums()
+    case .swapQuorums: try swapQuorums()
     case .listParts: openPartsWindow()
-    case .searchForAttack: beginSearch(.search(SearchCommand.defaultGoal, [:]))
+    case .searchForAttack: try beginSearch(.search(SearchCommand.defaultGoal, [:]))
     case .chooseVariableToWatch: openValuesWindow()
     case .toggleStatusCollapsing:
       display.collapsesStatusMessages.toggle()
@@ -183,41 +118,41 @@ extension Model {
       // Pause, so that the step being annotated stays current while the note is typed.
       isRunning = false
       openPrompt("note \"")
-    case .runOrPause: if !startLessonPlayback() { runOrPause() }
-    case .runBackOrPause: runBackOrPause()
-    case .runFromStart where lesson != nil: beginLesson()
+    case .runOrPause: if try !startLessonPlayback() { try runOrPause() }
+    case .runBackOrPause: try runBackOrPause()
+    case .runFromStart where lesson != nil: try beginLesson()
     case .runFromStart:
-      performHistoryCommand(.goTo(step: 0, branch: nil))
+      try performHistoryCommand(.goTo(step: 0, branch: nil))
       isRunning = true
-    case .faster: changeSpeed(preferences.speed.next, "already at the highest speed")
-    case .slower: changeSpeed(preferences.speed.previous, "already at the lowest speed")
-    case .nextBranch: goToNextBranch()
+    case .faster: try changeSpeed(preferences.speed.next, "already at the highest speed")
+    case .slower: try changeSpeed(preferences.speed.previous, "already at the lowest speed")
+    case .nextBranch: try goToNextBranch()
 
-    case .selectReplica(let replicaIndex): focus(on: replicaIndex)
-    case .quiz: askQuestionOrPromptForAnswer()
+    case .selectReplica(let replicaIndex): try focus(on: replicaIndex)
+    case .quiz: try askQuestionOrPromptForAnswer()
     case .enterPollResults: openPrompt("hands ")
-    case .exercises: showExercises()
+    case .exercises: try showExercises()
     case .nextPane: moveFocus(by: 1)
     case .previousPane: moveFocus(by: -1)
-    case .up: moveMessageSelection(by: -1)
-    case .down: moveMessageSelection(by: 1)
+    case .up: try moveMessageSelection(by: -1)
+    case .down: try moveMessageSelection(by: 1)
     case .showTab(.rules) where tab == .rules && !tabs[RulesTab.self].isSearchable:
       tabs[RulesTab.self].isSearchable = true
     case .showTab(let newTab) where newTab == self.tab:
-      showError("already on the \(newTab.title) tab")
+      throw InputRefusal("already on the \(newTab.title) tab")
     case .showTab(let newTab):
-      withContext { [selection] in $0.tabs[newTab].open(from: selection, &$1) }
+      try withContext { [selection] in $0.tabs[newTab].open(from: selection, &$1) }
       cursor.tab = newTab
     case .listOtherTabs: window = TabListWindow()
-    case .tabSpecific(let tabAction): return tabAction.action.perform(on: &self)
-    case .actionsMenu: openActionsMenu()
+    case .tabSpecific(let tabAction): return try tabAction.action.perform(on: &self)
+    case .actionsMenu: try openActionsMenu()
     case .inspectMessage(let id): showMessage(id)
-    case .undo: return undo()
-    case .listFaults: listFaults()
+    case .undo: return try undo()
+    case .listFaults: try listFaults()
     case .startOver: return startOver()
-    case .togglePaneZoom: toggleZoom()
-    case .enterBigMode: setBigMode(true)
-    case .leaveBigMode: setBigMode(false)
+    case .togglePaneZoom: try toggleZoom()
+    case .enterBigMode: try setBigMode(true)
+    case .leaveBigMode: try setBigMode(false)
     case .screenshot: return .screenshot
     case .toggleMouse:
       preferences.capturesMouse.toggle()
@@ -235,10 +170,10 @@ extension Model {
     case .crash, .restart, .equivocate, .silence, .delay, .fireTimer, .toggleMembership, .drop,
       .deliver, .hold,
       .dropAllCopies, .deliverAllCopies, .holdAllCopies, .dropIncludingResends:
-      actOnSelection(action)
-    case .endView: performPlanned(.endView)
-    case .sendRequest: sendNewRequest()
-    case .toggleLoad: toggleTraffic()
+      try actOnSelection(action)
+    case .endView: try give(.chosen([.endView]))
+    case .sendRequest: try sendNewRequest()
+    case .toggleLoad: try toggleTraffic()
     case .toggleSimulationDetails: display.showsDetails.toggle()
     case .nextTheme: switchToNextTheme()
     case .toggleASCII: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
@@ -246,7 +181,7 @@ extension Model {
     case .help: toggle(HelpWindow())
     case .legend:
       window = HelpWindow(scrollOffset: HelpTextBuilder(scene: Scene(self)).legendStartRow)
-    case .tour: toggleTour()
+    case .tour: try startOrLeaveTour()
     case .close: _ = handleEscape()
     case .redraw: return .redraw
     case .quit: return .quit
@@ -276,7 +211,7 @@ extension Model {
     } else if teachingAids.tour != nil {
       leaveTour()
     } else if activeFilter?.isEmpty == false {
-      withContext { $0.tabs[$0.tab].setSearchFilter(SearchFilter(), in: $1.scene) }
+      updateTabs { $0.tabs[$0.tab].setSearchFilter(SearchFilter(), in: $1.scene) }
     } else {
       return clearSelectionOrLeaveTab()
     }
@@ -285,7 +220,7 @@ extension Model {
 
   private mutating func clearSelectionOrLeaveTab() -> Bool {
     var isHandled: Bool = false
-    withContext { isHandled = $0.tabs[$0.tab].handleEscape(&$1) }
+    updateTabs { isHandled = $0.tabs[$0.tab].handleEscape(&$1) }
     if isHandled { return true }
     let before: ScreenSelection = cursor
     if selection == .replica(replica) { cursor.tab = .cluster }
@@ -293,8 +228,8 @@ extension Model {
     return cursor != before || tab != .cluster
   }
 
-  private mutating func changeSpeed(_ speed: Speed?, _ limitMessage: String) {
-    guard let speed else { return showError(limitMessage) }
+  private mutating func changeSpeed(_ speed: Speed?, _ limitMessage: String) throws(InputRefusal) {
+    guard let speed else { throw InputRefusal(limitMessage) }
     preferences.speed = speed
     notice = Notice(
       "speed \(speed.label)" + (isRunning ? "" : "; press \(keys.name(of: .runOrPause)) to run"))

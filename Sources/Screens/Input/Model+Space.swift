@@ -18,19 +18,18 @@ extension Model {
     return world.nextEvent == nil || world.isAtRest
   }
 
-  mutating func performSpaceJob() -> UpdateEffect {
+  mutating func performSpaceJob() throws(InputRefusal) -> UpdateEffect {
     switch spaceJob {
-    case .move(let stopMove): return move(stopMove)
+    case .move(let stopMove): return try move(stopMove)
     case .run, .pause:
       leaveAnswer()
       isRunning.toggle()
     case .requestAndRun:
       leaveAnswer()
-      sendAutomaticRequest()
-      guard notice?.isError != true else { break }
+      try sendAutomaticRequest()
       notice = nil
-      runOrPause()
-    case nil: showError("nothing more will happen until you act")
+      try runOrPause()
+    case nil: throw InputRefusal("nothing more will happen until you act")
     }
     return .none
   }

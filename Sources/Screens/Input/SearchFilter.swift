@@ -102,7 +102,7 @@ extension Model {
   /// Applies a key press to the search filter of the open window or the current tab.
   ///
   /// Returns false if the key is not search input and must be handled as a shortcut.
-  mutating func typeIntoFilter(_ key: Key) -> Bool {
+  mutating func typeIntoFilter(_ key: Key) throws(InputRefusal) -> Bool {
     if resumeSearch(with: key) { return true }
     guard let filter = activeFilter?.applying(key) else { return false }
     // If the user has rebound a letter key to Up or Down, that key moves the selection instead of
@@ -113,7 +113,7 @@ extension Model {
     let isUnchanged: Bool = filter == activeFilter
     if window != nil {
       guard window?.setSearchFilter(filter, after: key) == true else { return false }
-      if isUnchanged { showError(Self.unchangedSearchReason) }
+      if isUnchanged { throw InputRefusal(Self.unchangedSearchReason) }
       return true
     }
     if case .character(let character) = key, character.isUppercase, !typesCapital(key) {
@@ -122,8 +122,8 @@ extension Model {
       }
       return false
     }
-    withContext { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
-    if isUnchanged { showError(Self.unchangedSearchReason) }
+    updateTabs { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
+    if isUnchanged { throw InputRefusal(Self.unchangedSearchReason) }
     return true
   }
 

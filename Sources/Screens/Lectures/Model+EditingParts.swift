@@ -6,7 +6,7 @@ internal import Simulation
 extension Model {
   static let noPartsText: String = "no lesson has been opened, and no question has been answered"
 
-  mutating func execute(_ command: PartsCommand) -> UpdateEffect {
+  mutating func execute(_ command: PartsCommand) throws(InputRefusal) -> UpdateEffect {
     do throws(CommandError) {
       switch command {
       case .list: openPartsWindow()
@@ -28,7 +28,7 @@ extension Model {
         }
         confirmEdit("part \(number) is as it was", selecting: number)
       }
-    } catch { showError(error.description) }
+    } catch { throw InputRefusal(error) }
     return .none
   }
 

@@ -33,10 +33,12 @@ extension Model {
   package mutating func enterPart(at place: PartList.Place, hasEarlierSession: Bool) {
     teachingAids.shownEntry = PartList.ShownEntry(place.id, continues: true)
     playback.hasEarlierSession = hasEarlierSession
-    go(to: place.inLesson)
+    do throws(InputRefusal) {
+      try go(to: place.inLesson)
+      if display.isPlainMode { try finishJob() }
+    } catch { return report(error) }
     guard display.isPlainMode || hasPlainFile, notice == nil, let partHeading else { return }
     guard display.isPlainMode else { return showNotice(partHeading.onOneLine) }
-    finishJob(clock: { .seconds(0) })
     var lines: [String] = ["# " + partHeading]
     if place.inLesson == .start { lines.append(hint(.nextLessonStop)) }
     printNarration { lines.append($0) }
@@ -44,12 +46,13 @@ extension Model {
   }
 
   /// Plays the lesson up to a place, or to its last stop if it has fewer.
-  package mutating func go(to place: LessonPlace) {
-    let before: (moment: Moment, world: World) = stateSnapshot
-    defer { refreshDerivedState(before) }
-    guard let lesson, place.stopsReached > 0 else { return }
-    notice = nil
-    goTo(stop: min(place.stopsReached, lesson.stopCount) - 1, round: place.round)
+  package mutating func go(to place: LessonPlace) throws(InputRefusal) {
+    try change { model throws(InputRefusal) in
+      guard let lesson = model.lesson, place.stopsReached > 0 else { return }
+      model.notice = nil
+      try model.goTo(stop: min(place.stopsReached, lesson.stopCount) - 1, round: place.round)
+      try model.updateSolution()
+    }
   }
 
   /// The open lesson's file, or else the lecture to which the playing part was added.
@@ -58,12 +61,10 @@ extension Model {
     return openFilePath ?? (playingPartID == nil ? nil : parts.lecturePath)
   }
 
-  package mutating func confirmReload() {
-    let before: (moment: Moment, world: World) = stateSnapshot
-    finishJob(clock: { .seconds(0) })
-    // A notice would stop a lesson that is still on its way to the stop.
-    if notice == nil, !isWorking { notice = Notice("the file was read again") }
-    refreshDerivedState(before)
+  /// Says that the file was read again, unless the way to the stop has something else to report.
+  package mutating func confirmReload() throws(InputRefusal) {
+    try change { model throws(InputRefusal) in try model.finishJob() }
+    if !isWorking { notice = notice ?? Notice("the file was read again") }
   }
 
   mutating func refreshBookmark() {

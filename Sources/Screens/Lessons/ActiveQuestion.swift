@@ -53,7 +53,7 @@ extension Model {
   ///
   /// In a lesson, playback then continues. Shows an error if there is no question, or if the lesson
   /// has already revealed the answer.
-  mutating func answer(_ guess: StudentAnswer) {
+  mutating func answer(_ guess: StudentAnswer) throws(InputRefusal) {
     if teachingAids.quizSession != nil {
       teachingAids.quizSession?.recordAnswer(guess)
       return
@@ -61,24 +61,24 @@ extension Model {
     guard let activeQuestion, let lesson, let lessonStopIndex = latestStopIndex,
       let questionDefinition = lesson.questionBlock(at: lessonStopIndex)
     else {
-      return showError("there is no question to answer here")
+      throw InputRefusal("there is no question to answer here")
     }
     guard !activeQuestion.isRevealed else {
-      return showError("the answer has already been shown; \(hint(.nextLessonStop))")
+      throw InputRefusal("the answer has already been shown; \(hint(.nextLessonStop))")
     }
     self.lesson?.answers[questionDefinition.questionLineIndex, default: QuestionResponse()].guess =
       guess
-    moveInLesson(nextLessonMove)
+    try moveInLesson(nextLessonMove)
   }
 
   /// Handles a key press that picks a choice or starts a typed answer; returns whether the key was
   /// handled.
-  mutating func beginAnswer(with key: Key) -> Bool {
+  mutating func beginAnswer(with key: Key) throws(InputRefusal) -> Bool {
     guard case .character(let character) = key, let activeQuestion, !activeQuestion.isRevealed,
       keys.action(for: key, on: tab) != .quit
     else { return false }
     if let choice = activeQuestion.question.choice(for: character) {
-      answer(.choice(choice))
+      try answer(.choice(choice))
     } else if activeQuestion.question.answerCanBegin(
       with: character, requestLabelCount: world.requestLabels.count)
     {
@@ -89,35 +89,41 @@ extension Model {
     return true
   }
 
-  mutating func execute(_ command: ClassroomCommand) throws(LanguageError) -> UpdateEffect {
+  mutating func execute(_ command: ClassroomCommand) throws(InputRefusal) -> UpdateEffect {
+    // An answer that cannot be read stays at the prompt.
+    if case .answer = command {} else { returnToTab() }
     switch command {
-    case .ask: askQuestionOrPromptForAnswer()
-    case .answer(let text):
-      guard let activeQuestion else {
-        showError("there is no question to answer here")
-        return .none
-      }
-      answer(
-        try activeQuestion.question.studentAnswer(
-          parsing: text, in: Vocabulary(world.configuration)))
-    case .showOfHands(let votesPerChoice): recordShowOfHands(votesPerChoice)
-    case .hint: giveHint()
-    case .solution: showSolution()
-    case .reset: return resetExercise()
-    case .continueLesson: return perform(.continueOrPause)
+    case .ask: if !hasOpenQuestion { try askQuestionOrPromptForAnswer() }
+    case .answer(let text): try answer(typed: text)
+    case .showOfHands(let votesPerChoice): try recordShowOfHands(votesPerChoice)
+    case .hint: try giveHint()
+    case .solution: try showSolution()
+    case .reset: return try resetExercise()
+    case .continueLesson: return try perform(.continueOrPause)
     }
     return .none
   }
 
-  private mutating func recordShowOfHands(_ votesPerChoice: [Int]) {
+  private mutating func answer(typed text: String) throws(InputRefusal) {
+    let guess: StudentAnswer?
+    do throws(LanguageError) {
+      guess = try activeQuestion?.question.studentAnswer(
+        parsing: text, in: Vocabulary(world.configuration))
+    } catch { throw .syntax(error) }
+    returnToTab()
+    guard let guess else { throw InputRefusal("there is no question to answer here") }
+    try answer(guess)
+  }
+
+  private mutating func recordShowOfHands(_ votesPerChoice: [Int]) throws(InputRefusal) {
     guard let activeQuestion, !activeQuestion.question.choices.isEmpty, let lesson,
       let lessonStopIndex = latestStopIndex,
       let questionDefinition = lesson.questionBlock(at: lessonStopIndex)
     else {
-      return showError("there is no multiple-choice question here")
+      throw InputRefusal("there is no multiple-choice question here")
     }
     guard votesPerChoice.count <= activeQuestion.question.choices.count else {
-      return showError("the question has only \(activeQuestion.question.choices.count) choices")
+      throw InputRefusal("the question has only \(activeQuestion.question.choices.count) choices")
     }
     self.lesson?.answers[questionDefinition.questionLineIndex, default: QuestionResponse()]
       .votesPerChoice = votesPerChoice

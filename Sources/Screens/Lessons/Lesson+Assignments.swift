@@ -16,7 +16,7 @@ extension Model {
       self.lesson?.assignmentProgress = nil
       return
     }
-    updateSolution(lesson, lessonStopIndex)
+    do throws(InputRefusal) { try updateSolution() } catch { showError(error.reason) }
     updateAttempt(lesson, lessonStopIndex)
   }
 
@@ -24,8 +24,9 @@ extension Model {
   /// reveals the answer.
   ///
   /// That state is used even if the user has since moved to another step.
-  private mutating func updateSolution(_ lesson: Lesson, _ lessonStopIndex: Int) {
-    guard let lineIndex = lesson.lineIndex(ofStop: lessonStopIndex),
+  mutating func updateSolution() throws(InputRefusal) {
+    guard let lesson, let lessonStopIndex = latestStopIndex,
+      let lineIndex = lesson.lineIndex(ofStop: lessonStopIndex),
       let question = lesson.scenario.question(revealedAt: lineIndex),
       lesson.answers[question.questionLineIndex]?.solution == nil
     else { return }
@@ -36,7 +37,7 @@ extension Model {
       self.lesson?.answers[question.questionLineIndex, default: QuestionResponse()].solution =
         solution
     } catch {
-      showError("line \(lesson.scenario.lines[lineIndex].number): \(error.description)")
+      throw InputRefusal("line \(lesson.scenario.lines[lineIndex].number): \(error.description)")
     }
   }
 
@@ -74,10 +75,10 @@ extension Model {
   }
 
   /// Shows the next hint for the current assignment, repeating the last hint once all are used.
-  mutating func giveHint() {
+  mutating func giveHint() throws(InputRefusal) {
     guard let attempt = lesson?.assignmentProgress?.attempt, !attempt.assignment.hints.isEmpty
     else {
-      return showError("there is no hint here")
+      throw InputRefusal("there is no hint here")
     }
     let hints = attempt.assignment.hints
     let index = min(lesson?.shownHintCount ?? 0, hints.count - 1)

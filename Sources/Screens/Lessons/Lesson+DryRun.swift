@@ -4,7 +4,7 @@ package import Language
 
 /// Checks a lesson by playing it without a terminal.
 extension Model {
-  /// Plays the lesson by simulating presses of Space, each of which should reach the next stop.
+  /// Plays the lesson with the action of Space, which should reach the next stop each time.
   ///
   /// - Returns: As problems, a stop that is not reached, which ends the dry run, and choices that do
   ///   not fit. As warnings, the stops of several pages, and the `point` lines whose target is not
@@ -19,12 +19,13 @@ extension Model {
       let lastLineIndex: Int = lesson?.lineIndex(ofStop: stopIndex) ?? lines.count - 1
       let line: Int = lines.isEmpty ? 1 : lines[lastLineIndex].number
       // The tabs are prepared for drawing only at a stop that points at something.
-      resumeLessonAnswer(at: .max)
-      presentation.turn(toPage: .max)
-      _ = handle(Key.character(" "))
+      var reason = ""
+      do throws(InputRefusal) {
+        try skipToEndOfStop()
+        _ = try performSpaceJob()
+      } catch { reason = ": \(error.reason)" }
       refreshLesson()
       guard lesson?.reachedStops.count == stopIndex + 1 else {
-        let reason: String = notice.map { ": \($0.text)" } ?? ""
         problems.append(
           LineWarning(line: line, text: "pressing space does not reach this stop\(reason)"))
         break
@@ -57,7 +58,7 @@ extension Model {
   )] {
     let targets: [HighlightTarget] = currentLessonDisplay.highlights
     guard !targets.isEmpty else { return [] }
-    refreshDerivedState(stateSnapshot)
+    _ = update(.resize(display.size))
     finishHistoryScans()
     var model: Model = self
     return targets.compactMap { target in

@@ -176,23 +176,23 @@ extension Lesson.Stop {
 
 extension Model {
   /// Goes back to the furthest lesson stop reached, or to step 0 if the lesson has not started.
-  mutating func returnToLesson() {
+  mutating func returnToLesson() throws(InputRefusal) {
     if let lastStopIndex = lesson?.reachedStops.indices.last {
-      seekStop(lastStopIndex)
+      try seekStop(lastStopIndex)
     } else if history.step > 0, lesson?.nextLineIndex == 0 {
       history.go(to: 0, step: 0)
     }
   }
 
   /// Moves to the lesson stop with this index, playing the scenario up to it if necessary.
-  mutating func goTo(stop: Int, round: Int = 0) {
+  mutating func goTo(stop: Int, round: Int = 0) throws(InputRefusal) {
     isRunning = false
     guard let lesson else { return }
-    guard stop >= lesson.reachedStops.count else { return revisitStop(stop, round: round) }
-    returnToLesson()
+    guard stop >= lesson.reachedStops.count else { return try revisitStop(stop, round: round) }
+    try returnToLesson()
     self.lesson?.targetStopIndex = stop
     self.lesson?.targetRound = round
-    playToNextLessonStop()
+    try playToNextLessonStop()
   }
 
   /// Tells the user that the lesson has continued on a new history branch, unless another notice is
@@ -218,19 +218,17 @@ extension Model {
         + " (\(otherBranchesHint))")
   }
 
-  mutating func revisitStop(_ index: Int, round: Int = 0) {
-    if seekStop(index) { beginLessonAnswer(atStop: index, from: round) }
+  mutating func revisitStop(_ index: Int, round: Int = 0) throws(InputRefusal) {
+    try seekStop(index)
+    try beginLessonAnswer(atStop: index, from: round)
   }
 
-  /// Returns false if the stop's branch was deleted.
-  @discardableResult
-  private mutating func seekStop(_ index: Int) -> Bool {
-    guard let stop = lesson?.reachedStops[index] else { return false }
+  private mutating func seekStop(_ index: Int) throws(InputRefusal) {
+    guard let stop = lesson?.reachedStops[index] else { return }
     presentation.leaveLessonAnswer()
     presentation.visitStop(index)
     guard let branch = stop.branch, history.branches.indices.contains(branch) else {
-      showError("the branch with this stop was deleted; \(hint(.restartLesson))")
-      return false
+      throw InputRefusal("the branch with this stop was deleted; \(hint(.restartLesson))")
     }
     if history.branch == branch {
       history.seek(stop.step)
@@ -238,7 +236,6 @@ extension Model {
       history.go(to: branch, step: stop.step)
     }
     applyLessonDisplaySettings()
-    return true
   }
 }
 
@@ -249,7 +246,7 @@ extension Model {
   ///
   /// For example, ordinary playback applies without a lesson, after the lesson's end, and while the
   /// user is experimenting or solving an assignment.
-  mutating func startLessonPlayback() -> Bool {
+  mutating func startLessonPlayback() throws(InputRefusal) -> Bool {
     guard playback.direction == nil, let lesson else { return false }
     // While an assignment is unsolved, the user controls the cluster, so playback must not advance
     // the lesson.
@@ -266,7 +263,7 @@ extension Model {
         else {
           return false
         }
-        revisitStop(nextStopIndex)
+        try revisitStop(nextStopIndex)
         return true
       }
       isRunning = true
@@ -275,7 +272,7 @@ extension Model {
     guard !lesson.isOver else { return false }
     let stepOfLastStop = lesson.reachedStops.last?.step ?? 0
     guard history.step == stepOfLastStop else { return false }
-    playToNextLessonStop(animated: true)
+    try playToNextLessonStop(animated: true)
     return true
   }
 

@@ -34,14 +34,16 @@ struct LessonSegment: Sendable {
 
 extension Model {
   /// Starts playing the lesson up to its next lesson stop (a point where it waits for the user).
-  mutating func playToNextLessonStop(animated isAnimated: Bool = false) {
+  mutating func playToNextLessonStop(animated isAnimated: Bool = false) throws(InputRefusal) {
     guard let lesson else { return }
-    continuePlayingLesson(beginSegment(of: lesson, isAnimated: isAnimated))
-    startPendingWork()
+    try continuePlayingLesson(try beginSegment(of: lesson, isAnimated: isAnimated))
+    try startPendingWork()
   }
 
-  private mutating func beginSegment(of lesson: Lesson, isAnimated: Bool) -> LessonSegment {
-    skipLessonAnswer()
+  private mutating func beginSegment(of lesson: Lesson, isAnimated: Bool) throws(InputRefusal)
+    -> LessonSegment
+  {
+    try skipLessonAnswer()
     let scenarioBreakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
     return LessonSegment(
       start: positionInHistory(ofStep: history.step),
@@ -57,7 +59,7 @@ extension Model {
   /// Runs scenario lines until the lesson has to wait for the user, reaches a command or ends.
   ///
   /// A command may take a long time, so it is queued to run later.
-  mutating func continuePlayingLesson(_ segment: LessonSegment) {
+  mutating func continuePlayingLesson(_ segment: LessonSegment) throws(InputRefusal) {
     guard let lines = lesson?.scenario.lines else { return }
     var segment = segment
     while segment.nextLineIndex < lines.count {
@@ -70,7 +72,7 @@ extension Model {
       switch statement {
       case .say, .lessonStop, .lesson:
         guard statement.isLessonStop else { continue }
-        return arriveAtLessonStop(segment)
+        return try arriveAtLessonStop(segment)
       case .expect(let condition), .expectWithAllRules(let condition):
         do throws(CommandError) {
           // A `control` line must be valid, but it holds only in a run with all rules enabled.
@@ -90,7 +92,7 @@ extension Model {
       workQueue.currentWork = PendingWork(.lesson(segment), resumableOperation, in: history)
       return
     }
-    arriveAtLessonStop(segment)
+    try arriveAtLessonStop(segment)
   }
 
   /// Records a problem to show when the lesson next waits for the user.
@@ -144,8 +146,7 @@ extension Model {
   ///
   /// If the user is jumping to a later stop, playback normally continues. Otherwise the new steps
   /// may be replayed, to animate them or to check the user's breakpoints.
-  private mutating func arriveAtLessonStop(_ segment: LessonSegment) {
-    if let firstProblem = segment.firstProblem { showError(firstProblem) }
+  private mutating func arriveAtLessonStop(_ segment: LessonSegment) throws(InputRefusal) {
     lesson?.warnings += segment.warnings
     let end = lastLessonStep
     let stop = lesson?.reachedStops.count ?? 0
@@ -157,11 +158,17 @@ extension Model {
     applyLessonDisplaySettings()
     // Restore the user's breakpoints, in case a scenario line cleared all breakpoints.
     for condition in segment.userBreakpoints { _ = try? history.perform(.breakAt(condition)) }
+    if let problem = segment.firstProblem {
+      // The lesson waits here, and the next key starts any answer.
+      lesson?.targetStopIndex = nil
+      lesson?.awaitsOutcome = false
+      throw InputRefusal(problem)
+    }
     var round: Int = 0
     if let targetStopIndex = lesson?.targetStopIndex {
-      if let lesson, lesson.reachedStops.count <= targetStopIndex, !lesson.isOver, notice == nil {
+      if let lesson, lesson.reachedStops.count <= targetStopIndex, !lesson.isOver {
         // The next segment is queued, because a call would take more of the stack with each stop.
-        let next: LessonSegment = beginSegment(of: lesson, isAnimated: false)
+        let next: LessonSegment = try beginSegment(of: lesson, isAnimated: false)
         let noSteps = ResumableOperation(from: history, forward: 0, untilOneOf: [])
         workQueue.currentWork = PendingWork(.lesson(next), noSteps, in: history)
         return
@@ -169,19 +176,14 @@ extension Model {
       lesson?.targetStopIndex = nil
       round = lesson?.targetRound ?? 0
     }
-    // After an error, the next key starts the answer.
-    if segment.firstProblem == nil,
-      beginLessonAnswer(atStop: stop, from: round)
-    {
-      return
-    }
+    if try beginLessonAnswer(atStop: stop, from: round) { return }
     if lesson?.awaitsOutcome == true {
       lesson?.awaitsOutcome = false
-      if notice == nil { return beginOutcome() }
+      return try beginOutcome()
     }
     defer { notice = notice ?? segment.warnings.first.map { Notice($0.description) } }
     let reachedStep = history.step
-    if segment.isAnimated, notice == nil {
+    if segment.isAnimated {
       if reachedStep > segment.start.step,
         positionInHistory(ofStep: segment.start.step) == segment.start
       {
@@ -190,9 +192,8 @@ extension Model {
       }
       return
     }
-    // Replay the new steps to check the user's breakpoints. Skip the replay if a notice, such as an
-    // error, is on screen, because the notice describes the current step.
-    guard !segment.userBreakpoints.isEmpty, notice == nil, reachedStep > segment.start.step,
+    // Replay the new steps to check the user's breakpoints.
+    guard !segment.userBreakpoints.isEmpty, reachedStep > segment.start.step,
       positionInHistory(ofStep: segment.start.step) == segment.start
     else { return showNoticeIfLessonBranched() }
     history.seek(segment.start.step)

@@ -11,24 +11,24 @@ internal import Simulation
 extension Model {
   /// Starts the answer of the stop at the current step; returns false if that stop has none.
   @discardableResult
-  mutating func beginLessonAnswer(atStop stop: Int, from round: Int) -> Bool {
+  mutating func beginLessonAnswer(atStop stop: Int, from round: Int) throws(InputRefusal) -> Bool {
     guard let question = question(ofStop: stop) else { return false }
     do throws(CommandError) {
       workQueue.outcome = try history.outcomeJob(
         answering: question, to: .playLessonAnswer(stop: stop, question, round: round))
-      startJob()
-    } catch { showError(error.description) }
+    } catch { throw InputRefusal(error) }
+    try startJob()
     return true
   }
 
   /// Goes from the lesson's furthest stop to its outcome, if it has one; the next lines start there.
-  mutating func skipLessonAnswer() {
+  mutating func skipLessonAnswer() throws(InputRefusal) {
     guard let stop = lesson?.reachedStops.indices.last, let question = question(ofStop: stop) else {
       return
     }
     do throws(CommandError) {
       try history.runToOutcome(of: question)
-    } catch { showError(error.description) }
+    } catch { throw InputRefusal(error) }
   }
 
   private func question(ofStop stop: Int) -> AskedQuestion? {
@@ -68,10 +68,10 @@ extension Model {
   }
 
   /// Returns to the lesson's answer, at this round or else at its outcome.
-  mutating func resumeLessonAnswer(at round: Int) {
+  mutating func resumeLessonAnswer(at round: Int) throws(InputRefusal) {
     guard let answer = presentation.lessonAnswer, let stop = answer.lessonStop else { return }
     guard let branch = history.branches.firstIndex(where: { $0.id == answer.branchID }) else {
-      return revisitStop(stop, round: round)
+      return try revisitStop(stop, round: round)
     }
     history.go(to: branch, step: answer.stops[answer.index].step)
     play(answer, from: round)

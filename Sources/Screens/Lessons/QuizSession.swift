@@ -42,15 +42,13 @@ struct QuizSession: Sendable {
 extension Model {
   /// Asks a quiz question about the current simulation state.
   ///
-  /// If a question is still unanswered, this opens the answer prompt instead, or does nothing in
-  /// `--plain` mode.
-  mutating func askQuestionOrPromptForAnswer() {
+  /// If a question is still unanswered, this opens the answer prompt instead.
+  mutating func askQuestionOrPromptForAnswer() throws(InputRefusal) {
     if let activeQuestion, !activeQuestion.isRevealed {
-      if !display.isPlainMode { openPrompt("answer ") }
-      return
+      return openPrompt("answer ")
     }
     if let unavailableReason = Quiz.unavailableReason(in: world) {
-      return showError(unavailableReason)
+      throw InputRefusal(unavailableReason)
     }
     // Seed with the step number, so that a quiz started at a given step is reproducible.
     var session = teachingAids.quizSession ?? QuizSession(seed: UInt64(history.step), about: world)
@@ -59,7 +57,7 @@ extension Model {
       ? session != nil : session?.moveToNextQuestion(about: world) == true
     teachingAids.quizSession = session
     if !hasQuestion {
-      showError("there are no quiz questions about this step; \(hint(.continueStepping))")
+      throw InputRefusal("there are no quiz questions about this step; \(hint(.continueStepping))")
     }
   }
 }

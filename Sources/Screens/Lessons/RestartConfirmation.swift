@@ -13,9 +13,9 @@ extension Model {
   ///
   /// If the lesson is already in progress, the first call asks the user to confirm, and a second
   /// call restarts the lesson.
-  mutating func beginLesson() {
+  mutating func beginLesson() throws(InputRefusal) {
     guard let lesson, let currentStopIndex = latestStopIndex else {
-      return moveInLesson(nextLessonMove)
+      return try moveInLesson(nextLessonMove)
     }
     guard lesson.restartConfirmation != nil else {
       self.lesson?.restartConfirmation = .afterFirstPress
@@ -25,8 +25,8 @@ extension Model {
       return
     }
     self.lesson?.restartConfirmation = nil
-    performHistoryCommand(.goTo(step: 0, branch: nil))
-    moveInLesson(nextLessonMove)
+    try performHistoryCommand(.goTo(step: 0, branch: nil))
+    try moveInLesson(nextLessonMove)
   }
 
   /// Returns true for the one Esc between two presses of the restart key, which only closes a window.

@@ -97,24 +97,25 @@ extension Model {
   }
 
   /// Shows the reference solution, but only once the user has solved the task.
-  mutating func showSolution() {
+  mutating func showSolution() throws(InputRefusal) {
     guard let attempt = lesson?.assignmentProgress?.attempt, !attempt.assignment.solution.isEmpty
     else {
-      return showError("there is nothing to solve here")
+      throw InputRefusal("there is nothing to solve here")
     }
-    notice =
-      attempt.isSolved
-      ? Notice(attempt.assignment.solution.map(\.text).joined(separator: "; "))
-      : Notice(error: "solve the task first to see the solution; \(hint(.hints))")
+    guard attempt.isSolved else {
+      throw InputRefusal("solve the task first to see the solution; \(hint(.hints))")
+    }
+    notice = Notice(attempt.assignment.solution.map(\.text).joined(separator: "; "))
   }
 
   /// Marks the open exercise as unsolved and restarts it.
   ///
   /// On the Start tab, marks the selected exercise as unsolved without opening it.
-  mutating func resetExercise() -> UpdateEffect {
+  mutating func resetExercise() throws(InputRefusal) -> UpdateEffect {
     guard let exercise = tab == .start ? selectedExercise : openExercise else {
-      showError("no exercise is open; \(hint(.openDemo))")
-      return .none
+      // Outside an exercise, `reset` restarts the current run.
+      if tab != .start { return execute(FileCommand.openAgain) }
+      throw InputRefusal("no exercise is open; \(hint(.openDemo))")
     }
     scenarioLibrary.solvedExercises.markUnsolved(exercise.name)
     if tab == .start {
@@ -126,10 +127,10 @@ extension Model {
 
   /// Opens the Start tab and selects the next unsolved exercise, or the first exercise if all are
   /// solved.
-  mutating func showExercises() {
+  mutating func showExercises() throws(InputRefusal) {
     cursor.tab = .start
     guard let exercise = nextExercise ?? exercises.first else {
-      return showError("no exercises were found with the demos")
+      throw InputRefusal("no exercises were found with the demos")
     }
     update(StartTab.self) {
       $0.select(demoAt: exercise.path, in: $1.scene)

@@ -42,13 +42,13 @@ extension Model {
   /// Starts the tour, or leaves it if it is already running.
   ///
   /// The tour cannot start while a lesson is open.
-  package mutating func toggleTour() {
+  mutating func startOrLeaveTour() throws(InputRefusal) {
     guard teachingAids.tour == nil else {
       leaveTour()
       return
     }
     guard lesson?.isTaught != true else {
-      return showError(
+      throw InputRefusal(
         "the tour cannot run while a lesson is open; press \(keys.name(of: .startOver)) to start over first"
       )
     }
@@ -57,6 +57,11 @@ extension Model {
     returnToTab()
     notice = Notice(
       "new to PBFT? type \(keys.typing("open 0")) for a five-minute introduction (lesson 0)")
+  }
+
+  /// Does the same at launch, where a refusal becomes the first notice.
+  package mutating func toggleTour() {
+    do throws(InputRefusal) { try startOrLeaveTour() } catch { report(error) }
   }
 
   mutating func leaveTour() {

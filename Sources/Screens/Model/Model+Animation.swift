@@ -123,7 +123,10 @@ extension Model {
     else { return }
     var lookaheadModel: Model = self
     var eventTimes: [Instant] = []
-    for _ in 0..<eventsPerTick { eventTimes += lookaheadModel.advancePastRoutineEvents() }
+    for _ in 0..<eventsPerTick {
+      // If the run cannot go on, playback says so when it gets there.
+      try? lookaheadModel.advancePastRoutineEvents { eventTimes.append($0) }
+    }
     guard !eventTimes.isEmpty else { return }
     playback.animation = PlaybackAnimation(
       firstStep: history.step, start: world.now, eventTimes: eventTimes,

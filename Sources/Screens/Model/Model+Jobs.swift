@@ -9,34 +9,39 @@ internal import Simulation
 /// The full-screen interface continues a job in ``continueWork(until:clock:)``, and plain mode in
 /// ``finishSearch(clock:showProgress:output:)``. Elsewhere, such as in a screenshot, it finishes at once.
 extension Model {
-  mutating func refuseJob(_ error: CommandError) {
-    if isPromptOpen { prompt.rejectionReason = error.description }
-    showError(error.description)
-  }
-
-  mutating func startJob() {
+  mutating func startJob() throws(InputRefusal) {
     returnToTab()
     notice = nil
     isRunning = false
     guard !workQueue.runsWorkInSlices, !display.isPlainMode else { return showJobProgress() }
     // There is no real clock here, so each slice counts as 20 ms.
     var sliceCount: Int = 0
-    finishJob(clock: {
+    try finishJob(clock: {
       defer { sliceCount += 1 }
       return .milliseconds(20 * sliceCount)
     })
   }
 
-  mutating func continueJob(at time: Duration) {
-    if workQueue.search != nil { continueSearch(at: time) } else { continueOutcome() }
+  /// Continues the job until it ends or `clock` reaches `limit`.
+  mutating func continueJob(until limit: Duration, clock: () -> Duration) {
+    do throws(InputRefusal) {
+      repeat { try continueJob(at: clock()) } while workQueue.awaitsJob && clock() < limit
+    } catch { report(error) }
+    showJobProgress()
   }
 
-  mutating func finishJob(clock: () -> Duration, showProgress: (String) -> Void = { _ in }) {
+  private mutating func continueJob(at time: Duration) throws(InputRefusal) {
+    if workQueue.search != nil { try continueSearch(at: time) } else { try continueOutcome() }
+  }
+
+  mutating func finishJob(
+    clock: () -> Duration = { .seconds(0) }, showProgress: (String) -> Void = { _ in }
+  ) throws(InputRefusal) {
+    defer { workQueue.progress = nil }
     while workQueue.awaitsJob {
       if let text = jobProgressText { showProgress(text) }
-      if workQueue.isInterruptRequested() { stopJob() } else { continueJob(at: clock()) }
+      if workQueue.isInterruptRequested() { stopJob() } else { try continueJob(at: clock()) }
     }
-    workQueue.progress = nil
   }
 
   private var jobProgressText: String? {
@@ -65,9 +70,17 @@ extension Model {
     clock: () -> Duration, showProgress: (String) -> Void = { _ in }, output: (String) -> Void
   ) {
     guard workQueue.awaitsJob else { return }
-    let previousState: (moment: Moment, world: World) = stateSnapshot
+    change { $0.finishJobAndPrint(clock: clock, showProgress: showProgress, output: output) }
+    printNotice(output)
+  }
+
+  private mutating func finishJobAndPrint(
+    clock: () -> Duration, showProgress: (String) -> Void, output: (String) -> Void
+  ) {
     let originalTab: Tab = tab
-    finishJob(clock: clock, showProgress: showProgress)
+    do throws(InputRefusal) { try finishJob(clock: clock, showProgress: showProgress) } catch {
+      report(error)
+    }
     refreshActionLog()
     printNotice(output)
     let result: SearchResultWindow? = window as? SearchResultWindow
@@ -84,7 +97,5 @@ extension Model {
     }
     returnToTab()
     cursor.tab = originalTab
-    refreshDerivedState(previousState)
-    printNotice(output)
   }
 }

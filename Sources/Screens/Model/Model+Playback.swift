@@ -37,12 +37,12 @@ extension Model {
   /// Starts forward playback, or pauses it if it is already running.
   ///
   /// Shows an error if there is nothing left to play.
-  mutating func runOrPause() {
+  mutating func runOrPause() throws(InputRefusal) {
     if playback.direction == .forwards {
       playback.direction = nil
     } else if history.step == history.end, world.nextEvent == nil {
       playback.direction = nil
-      showError(noPendingEventsMessage)
+      throw InputRefusal(noPendingEventsMessage)
     } else {
       playback.direction = .forwards
     }
@@ -51,14 +51,14 @@ extension Model {
   /// Starts backward playback, or pauses it if it is already running.
   ///
   /// Shows an error if there is no earlier step to go back to.
-  mutating func runBackOrPause() {
+  mutating func runBackOrPause() throws(InputRefusal) {
     if playback.direction == .backwards {
       playback.direction = nil
       return
     }
     guard history.step > 0 else {
       playback.direction = nil
-      return showError("already at the first step")
+      throw InputRefusal("already at the first step")
     }
     playback.direction = .backwards
   }
@@ -75,7 +75,10 @@ extension Model {
     for _ in 0..<advanceFrame() {
       let step = history.step
       guard step < history.end || world.nextEvent != nil else { return isRunning = false }
-      guard advance() else { return }
+      do throws(InputRefusal) { try advance() } catch {
+        isRunning = false
+        return showError(error.reason)
+      }
       advanceHeadline()
       let historyPosition = positionInHistory(ofStep: history.step)
       playback.animation?.historyPosition = historyPosition

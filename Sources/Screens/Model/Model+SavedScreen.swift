@@ -35,6 +35,15 @@ extension Model {
 
   /// Shows a saved screen at the current step, and leaves the history and the list of parts as they are.
   package mutating func restore(_ screen: SavedScreen) {
+    change { $0.restoreSharedState(screen) }
+    guard var state = tabs[tab] as? any SelectionSaving else { return }
+    // The tab finds its selection in what the scans collect, and each update continues them.
+    while historyCache.scannedUpToStep != nil { _ = update(.resize(display.size)) }
+    state.restore(screen, in: self)
+    change { $0.tabs[$0.tab] = state }
+  }
+
+  private mutating func restoreSharedState(_ screen: SavedScreen) {
     restoreStop(screen.details)
     restoreOutcome(screen.details)
     if screen.details[.closed] != nil {
@@ -51,13 +60,6 @@ extension Model {
       (1...TabQuery.maxNumericArgument).contains($0) ? SequenceNumber($0) : nil
     }
     display.isZoomed = screen.details[.zoom] != nil
-    refreshDerivedState(stateSnapshot)
-    if var state = tabs[tab] as? any SelectionSaving {
-      while historyCache.scannedUpToStep != nil { refreshDerivedState(stateSnapshot) }
-      state.restore(screen, in: self)
-      tabs[tab] = state
-      refreshDerivedState(stateSnapshot)
-    }
   }
 
   private mutating func restoreStop(_ details: [SavedScreen.Detail: Int]) {
@@ -66,9 +68,9 @@ extension Model {
     else { return }
     presentation.visitStop(number - 1)
     guard let round = details[.roundOfStop] else { return }
-    replayWithoutChange {
-      $0.revisitStop(number - 1, round: round)
-      $0.finishJob(clock: { .seconds(0) })
+    replayWithoutChange { model throws(InputRefusal) in
+      try model.revisitStop(number - 1, round: round)
+      try model.finishJob()
       return true
     }
   }
@@ -77,15 +79,15 @@ extension Model {
     guard let asked = details[.asked], asked <= history.end else { return }
     // `play-answer` ignores the commands after a question, and `outcome` does not.
     for ignoresLaterCommands in [false, true] {
-      let isRestored: Bool = replayWithoutChange {
-        $0.leaveAnswer()
-        $0.history.seek(asked)
-        $0.beginOutcome(ignoresLaterCommands: ignoresLaterCommands)
-        $0.finishJob(clock: { .seconds(0) })
-        guard $0.shownOutcome?.steps.upperBound == details[.outcome] else { return false }
+      let isRestored: Bool = replayWithoutChange { model throws(InputRefusal) in
+        model.leaveAnswer()
+        model.history.seek(asked)
+        try model.beginOutcome(ignoresLaterCommands: ignoresLaterCommands)
+        try model.finishJob()
+        guard model.shownOutcome?.steps.upperBound == details[.outcome] else { return false }
         guard let round = details[.round] else { return true }
-        $0.playShownOutcome()
-        if let answer = $0.presentation.answer { $0.play(answer, from: round) }
+        model.playShownOutcome()
+        if let answer = model.presentation.answer { model.play(answer, from: round) }
         return true
       }
       if isRestored { return }
@@ -94,9 +96,12 @@ extension Model {
 
   /// Keeps what `body` shows, if it succeeds on the recorded steps alone; returns whether it did.
   @discardableResult
-  private mutating func replayWithoutChange(_ body: (inout Model) -> Bool) -> Bool {
+  private mutating func replayWithoutChange(_ body: (inout Model) throws(InputRefusal) -> Bool)
+    -> Bool
+  {
     var copy: Model = self
-    guard body(&copy), copy.history.stepCount == history.stepCount else { return false }
+    let isShown = (try? body(&copy)) ?? false
+    guard isShown, copy.history.stepCount == history.stepCount else { return false }
     copy.history = history
     copy.scenarioLibrary = scenarioLibrary
     copy.notice = notice

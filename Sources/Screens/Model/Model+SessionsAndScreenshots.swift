@@ -5,55 +5,6 @@ package import Simulation
 
 /// Handles file commands and shows their results.
 extension Model {
-  /// Shows a notice, such as the result of a file operation, until the next key press.
-  package mutating func showNotice(_ text: String) {
-    returnToTab()
-    notice = Notice(text)
-  }
-
-  /// Says that the user stopped a file operation, and discards the rest of a paste.
-  package mutating func showInterruption(_ text: String) {
-    showNotice(text)
-    cancelPastedLines()
-  }
-
-  /// Adds text to the notice that is showing, so that an error from start-up is not lost.
-  mutating func appendNotice(_ text: String) {
-    guard let notice else { return self.notice = Notice(text) }
-    self.notice =
-      notice.isError
-      ? Notice(error: "\(notice.text); \(text)")
-      : Notice("\(text); \(notice.text)")
-  }
-
-  mutating func showError(_ reason: String) { notice = Notice(error: reason) }
-
-  /// Shows the report from loading a saved session.
-  ///
-  /// A one-line report appears as a status message, and a longer one opens a window.
-  package mutating func show(report lines: [String]) {
-    if lines.count > 1 {
-      show(lines, titled: "About this session")
-    } else if let line = lines.first {
-      notice = Notice(line + (notice.map { "; " + $0.text } ?? ""))
-    }
-  }
-
-  package mutating func show(_ paragraphs: [String], titled title: String) {
-    window = TextWindow(title: title, lines: paragraphs, linesAreParagraphs: true)
-  }
-
-  /// Shows why a file operation failed.
-  ///
-  /// If the prompt is open, the error appears there, so that the user can correct the line.
-  package mutating func showFileError(_ text: String) {
-    if isPromptOpen {
-      prompt.rejectionReason = text
-    } else {
-      notice = Notice(error: text)
-    }
-  }
-
   /// Replaces the history and the lesson, and keeps the display preferences.
   package mutating func open(_ history: History, _ lesson: Lesson?) {
     replace(with: Model(history: history, lesson: lesson))
@@ -112,14 +63,15 @@ extension Model {
   package mutating func show(_ newTab: Tab, at size: Size) {
     if openOutcome == nil { returnToTab() }
     preferences.showsAnimations = false
-    _ = perform(.showTab(newTab))
+    start(on: newTab)
     notice = nil
     _ = update(.resize(size))
   }
 
   /// Shows `newTab` at launch, unless the simulated protocol does not support that tab.
   package mutating func start(on newTab: Tab) {
-    if newTab != self.tab { _ = perform(.showTab(newTab)) }
+    guard newTab != tab else { return }
+    do throws(InputRefusal) { _ = try perform(.showTab(newTab)) } catch { report(error) }
   }
 
   /// Plays the lesson up to a lesson stop, a point where it waits for the user.
@@ -127,23 +79,32 @@ extension Model {
   /// - Parameter lessonStopNumber: The stop to reach, counting from 1; nil plays the whole lesson.
   /// - Returns: An error message if playing fails, and otherwise nil.
   package mutating func playLesson(to lessonStopNumber: Int? = nil) -> String? {
-    while let lesson, !lesson.isOver, lesson.reachedStops.count < lessonStopNumber ?? .max {
-      _ = update(.key(.character(" ")))
-      if let notice, notice.isError { return notice.text }
+    do throws(InputRefusal) {
+      while let lesson, !lesson.isOver, lesson.reachedStops.count < lessonStopNumber ?? .max,
+        !workQueue.isInterruptRequested()
+      {
+        try skipToNextStop()
+      }
+      guard let lessonStopNumber else {
+        try resumeLessonAnswer(at: .max)
+        return nil
+      }
+      // A saved session may be past the stop.
+      let isReached = lesson?.reachedStops.indices.contains(lessonStopNumber - 1) ?? false
+      if isReached, latestStopIndex != lessonStopNumber - 1 {
+        try go(to: LessonPlace(stopsReached: lessonStopNumber, round: 0))
+      }
+      return nil
+    } catch { return error.reason }
+  }
+
+  private mutating func skipToNextStop() throws(InputRefusal) {
+    try change { model throws(InputRefusal) in
+      try model.skipToEndOfStop()
+      try model.moveInLesson(model.nextLessonMove)
+      try model.finishJob()
+      try model.updateSolution()
     }
-    if lessonStopNumber == nil { resumeLessonAnswer(at: .max) }
-    guard let lessonStopNumber, let lesson,
-      lesson.reachedStops.indices.contains(lessonStopNumber - 1),
-      latestStopIndex != lessonStopNumber - 1
-    else { return nil }
-    presentation.leaveLessonAnswer()
-    goTo(step: 0)
-    for _ in 0..<lessonStopNumber {
-      resumeLessonAnswer(at: .max)
-      presentation.turn(toPage: .max)
-      _ = update(.key(.character(" ")))
-    }
-    return notice.flatMap { $0.isError ? $0.text : nil }
   }
 
   /// Plays a short scenario to its end at once, also on a terminal.
@@ -156,9 +117,13 @@ extension Model {
 
   /// Moves to a step of the current branch.
   package mutating func goTo(step: Int) {
-    let stateBeforeMove = stateSnapshot
-    performHistoryCommand(.goTo(step: step, branch: nil))
-    updatePreviousWorld(stateBeforeMove)
+    change { model in
+      do throws(InputRefusal) {
+        try model.performHistoryCommand(.goTo(step: step, branch: nil))
+      } catch {
+        model.report(error)
+      }
+    }
   }
 
   /// The title of a screenshot, for screen readers.

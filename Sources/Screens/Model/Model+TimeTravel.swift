@@ -1,3 +1,4 @@
+internal import Scenarios
 internal import Cells
 internal import Evidence
 internal import Language
@@ -7,27 +8,28 @@ internal import Simulation
 /// Moves forwards and backwards through the history.
 extension Model {
   /// Performs a command that navigates or annotates the history, such as `back` or `note`.
-  ///
-  /// Returns false, and shows the reason, if the command fails.
-  @discardableResult
-  mutating func performHistoryCommand(_ command: TimeCommand) -> Bool {
-    runToCompletion(PendingWork(command, in: history))
+  mutating func performHistoryCommand(_ command: TimeCommand) throws(InputRefusal) {
+    try runToCompletion(PendingWork(command, in: history))
   }
 
   /// Shows the result of a command that navigates or annotates the history.
   mutating func reportHistoryCommand(_ command: TimeCommand, _ work: PendingWork) {
     switch command {
+    case .forward, .next: playback.undoLog.record(from: work.start.step, in: history)
+    default: break
+    }
+    switch command {
     case .name, .note, .breakAt, .breakOff, .watch, .watchOff, .forget: playback.hasOwnWork = true
-    case .next(.round), .previous(.round): showCurrentRound(comingFrom: work.startStep)
+    case .next(.round), .previous(.round): showCurrentRound(comingFrom: work.start.step)
     case .forward, .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime: break
     }
     // Deleting a branch renumbers the others, so update the stored branch indices.
     if case .forget = command {
-      teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
-      tabs[TimelineTab.self].updateBranchIndices(work.initialBranchNames, toMatch: history)
+      teachingAids.lesson?.updateBranchIndices(work.start.branchNames, toMatch: history)
+      tabs[TimelineTab.self].updateBranchIndices(work.start.branchNames, toMatch: history)
     }
-    if case .note(let text) = command { listNote(text, replacing: work.originalUserNote) }
-    if case .note(let text) = command, let note = work.originalUserNote, !text.isEmpty {
+    if case .note(let text) = command { listNote(text, replacing: work.start.note) }
+    if case .note(let text) = command, let note = work.start.note, !text.isEmpty {
       notice = Notice("replaced the note \"\(note)\"")
     } else if let text = confirmation(command) {
       notice = Notice(text)
@@ -53,30 +55,18 @@ extension Model {
   }
 
   /// Reports the breakpoint that was reached, if any.
-  mutating func reportBreakpoint() {
-    if let condition = history.stoppedAt {
-      notice = Notice("stopped at a breakpoint: \(condition.text)")
-    }
+  mutating func reportBreakpoint() { notice = breakpointNotice ?? notice }
+
+  var breakpointNotice: Notice? {
+    history.stoppedAt.map { Notice("stopped at a breakpoint: \($0.text)") }
   }
 
   /// Moves one event forward, replaying the recorded step or simulating a new one.
-  ///
-  /// If that is not possible, shows the reason to the user and returns false.
-  @discardableResult
-  mutating func advance() -> Bool {
+  mutating func advance() throws(InputRefusal) {
     guard history.step < history.end || world.nextEvent != nil else {
-      showError(noPendingEventsMessage)
-      isRunning = false
-      return false
+      throw InputRefusal(noPendingEventsMessage)
     }
-    do {
-      try history.advance()
-      return true
-    } catch {
-      showError(error.description)
-      isRunning = false
-      return false
-    }
+    do throws(CommandError) { try history.advance() } catch { throw InputRefusal(error) }
   }
 
   /// The message shown when no events are pending, with a hint on how to continue.
@@ -90,44 +80,45 @@ extension Model {
   ///
   /// Earlier steps are seldom of interest. Goes to step 0 instead if the user is already at or
   /// before that step, or on a branch that does not contain it.
-  mutating func goToInitialPosition() {
+  mutating func goToInitialPosition() throws(InputRefusal) {
     let (branch, step) = playback.initialPosition
     if history.step > step, history.branches[history.indexOfBranch(storing: step)].id == branch,
       step > 0
     {
-      performHistoryCommand(.goTo(step: step, branch: nil))
+      try performHistoryCommand(.goTo(step: step, branch: nil))
       notice = Notice("the simulation opened at this step; press Home again for step 0")
     } else {
-      goToStart()
+      try goToStart()
     }
   }
 
-  mutating func goToStart() {
-    if history.step == 0 { showError("already at the first step") }
-    performHistoryCommand(.goTo(step: 0, branch: nil))
+  mutating func goToStart() throws(InputRefusal) {
+    isRunning = false
+    guard history.step > 0 else { throw InputRefusal("already at the first step") }
+    try performHistoryCommand(.goTo(step: 0, branch: nil))
   }
 
-  mutating func goToEnd() {
+  mutating func goToEnd() throws(InputRefusal) {
     isRunning = false
     guard history.step < history.end else {
-      return showError("this is the last step simulated so far; \(hint(.continueStepping))")
+      throw InputRefusal("this is the last step simulated so far; \(hint(.continueStepping))")
     }
-    performHistoryCommand(.goTo(step: nil, branch: nil))
+    try performHistoryCommand(.goTo(step: nil, branch: nil))
   }
 
-  mutating func goToNextBranch() {
+  mutating func goToNextBranch() throws(InputRefusal) {
     isRunning = false
     guard history.branches.count > 1 else {
-      return showError(
+      throw InputRefusal(
         "there is only one branch; go back and do something different to create another")
     }
-    goToBranch(at: (history.branch + 1) % history.branches.count)
+    try goToBranch(at: (history.branch + 1) % history.branches.count)
   }
 
   /// Moves to the end of a branch and shows the branch's title.
-  mutating func goToBranch(at branch: Int) {
+  mutating func goToBranch(at branch: Int) throws(InputRefusal) {
     let name = history.branches[branch].name
-    guard performHistoryCommand(.goTo(step: nil, branch: name)) else { return }
+    try performHistoryCommand(.goTo(step: nil, branch: name))
     let words: String? = showsBranchNames ? title(ofBranch: branch) : words(forBranch: branch)
     let prefix: String = words.map { "\($0): " } ?? ""
     notice = Notice("\(prefix)branch \(branch + 1) of \(history.branches.count)")
@@ -138,19 +129,19 @@ extension Model {
   /// Moves one column along the timeline bar, skipping columns that contain no step.
   ///
   /// It moves forwards if `distance` is positive, otherwise backwards.
-  mutating func moveOnTimelineBar(by distance: Int) {
+  mutating func moveOnTimelineBar(by distance: Int) throws(InputRefusal) {
     isRunning = false
     let bar = bar
     let currentColumn = bar.cell(of: history.step)
     if distance > 0 {
       guard history.step < history.end else {
-        return showError("this is the last step simulated so far; \(hint(.continueStepping))")
+        throw InputRefusal("this is the last step simulated so far; \(hint(.continueStepping))")
       }
       var nextColumn = currentColumn + 1
       while bar.steps(of: nextColumn) == nil, nextColumn < bar.columns - 1 { nextColumn += 1 }
       history.seek(max(history.step + 1, bar.steps(of: nextColumn)?.lowerBound ?? history.end))
     } else {
-      guard history.step > 0 else { return showError("already at the first step") }
+      guard history.step > 0 else { throw InputRefusal("already at the first step") }
       var previousColumn = currentColumn - 1
       while bar.steps(of: previousColumn) == nil, previousColumn > 0 { previousColumn -= 1 }
       history.seek(min(history.step - 1, bar.steps(of: previousColumn)?.lowerBound ?? 0))
@@ -158,12 +149,12 @@ extension Model {
   }
 
   /// Moves to the step under the mouse pointer while the timeline bar is dragged.
-  mutating func dragTimeline(to position: Position) {
+  mutating func dragTimeline(to position: Position) throws(InputRefusal) {
     guard display.meetsMinimumSize else { return }
     let timelineRow: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
     let barRegion = timelineRow.timelineRowLayout(ScreenLayout(display.size).timeline).bar
     let step = timelineRow.timelineBar(barRegion).step(at: position.x - barRegion.x)
-    if step != history.step { performHistoryCommand(.goTo(step: step, branch: nil)) }
+    if step != history.step { try performHistoryCommand(.goTo(step: step, branch: nil)) }
   }
 
   /// The timeline bar as it is drawn; an 80-column screen is assumed until the size is known.
@@ -177,49 +168,50 @@ extension Model {
 /// Stepping through the simulation by hand, optionally skipping routine events such as STATUS
 /// messages.
 extension Model {
-  mutating func stepForward() {
+  mutating func stepForward() throws(InputRefusal) {
     isRunning = false
     let animation: StepAnimation = StepAnimation(from: self)
-    guard advance() else { return }
+    try advance()
     reportBreakpoint()
     animate(animation)
   }
 
   /// Advances past routine events, such as STATUS messages, to the next significant step.
-  mutating func skipToNextSignificantStep() {
+  mutating func skipToNextSignificantStep() throws(InputRefusal) {
     isRunning = false
     let animation: StepAnimation = StepAnimation(from: self)
-    playback.skippedEventCount = max(advancePastRoutineEvents().count - 1, 0)
-    if notice == nil { reportBreakpoint() }
-    animate(animation)
+    let startStep = history.step
+    // The run may end after some routine events, which are shown all the same.
+    defer {
+      playback.skippedEventCount = max(history.step - startStep - 1, 0)
+      animate(animation)
+    }
+    try advancePastRoutineEvents()
+    reportBreakpoint()
   }
 
-  mutating func skipToPreviousSignificantStep() {
+  mutating func skipToPreviousSignificantStep() throws(InputRefusal) {
     let animation: StepAnimation = StepAnimation(from: self)
     let previousStep: Int = max(history.step - 1, 0)
     let targetStep: Int = history.lastSignificantStep(
       in: max(previousStep - History.eventSkippingLimit.events, 0)...previousStep,
       isStop: mustStopSkipping)
-    guard performHistoryCommand(.back(previousStep - targetStep + 1)) else { return }
+    try performHistoryCommand(.back(previousStep - targetStep + 1))
     playback.skippedEventCount = previousStep - targetStep
     animate(animation)
   }
 
-  /// Advances past routine events, such as STATUS messages, and returns the time of each event that
-  /// ran.
+  /// Advances past routine events, such as STATUS messages, and passes on the time of each event.
   ///
   /// Skipping ends early at a breakpoint or at a step that must be shown (see `mustStopSkipping`).
   /// `eventSkippingLimit` bounds the distance.
-  mutating func advancePastRoutineEvents() -> [Instant] {
-    let start: (step: Int, time: Instant) = (history.step, world.now)
-    var eventTimes: [Instant] = []
-    while advance() {
-      eventTimes.append(world.now)
-      guard history.skipsCurrentStep(startingAt: start), !mustStopSkipping(history.step) else {
-        break
-      }
-    }
-    return eventTimes
+  mutating func advancePastRoutineEvents(onEvent: (Instant) -> Void = { _ in }) throws(InputRefusal)
+  {
+    let start = (step: history.step, time: world.now)
+    repeat {
+      try advance()
+      onEvent(world.now)
+    } while history.skipsCurrentStep(startingAt: start) && !mustStopSkipping(history.step)
   }
 
   /// Returns whether `step` must be shown rather than skipped, because it has a note, a lesson

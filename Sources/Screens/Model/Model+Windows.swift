@@ -32,10 +32,11 @@ extension Model {
   /// Runs `body` on the open window, and then performs the actions that `body` requested through
   /// its `ActionContext`.
   mutating func updateWindow(_ body: (inout any Window, inout ActionContext) -> Void)
+    throws(InputRefusal)
     -> UpdateEffect
   {
     guard var openWindow = window else { return .none }
-    return withContext { model, context in
+    return try withContext { model, context in
       body(&openWindow, &context)
       model.window = openWindow
     }
@@ -62,10 +63,10 @@ extension Model {
     setOverlay(.prompt)
   }
 
-  mutating func openActionsMenu() {
+  mutating func openActionsMenu() throws(InputRefusal) {
     let menu: ActionsMenu = ActionsMenu(self)
     guard !menu.availableActions(in: world).isEmpty else {
-      return showError(
+      throw InputRefusal(
         selection.copies.first.map(notInFlightReason)
           ?? "\(selection.name) is selected, and has no actions")
     }
@@ -144,10 +145,10 @@ extension Model {
   ///
   /// The user can select the other branch on the Timeline tab. The default is the current branch's
   /// parent, or the newest branch if there is no parent.
-  mutating func toggleBranchComparison() {
+  mutating func toggleBranchComparison() throws(InputRefusal) {
     if window is BranchComparisonWindow { return returnToTab() }
     guard history.branches.count > 1 else {
-      return showError(
+      throw InputRefusal(
         "there is only one branch; go back, do something different, then press \(keys.name(of: .compareBranches)) to compare"
       )
     }

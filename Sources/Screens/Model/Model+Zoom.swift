@@ -3,12 +3,12 @@ internal import Cells
 /// Controls zooming and big mode, the enlarged layout for projectors.
 extension Model {
   /// Toggles between showing only the focused pane and showing all panes.
-  mutating func toggleZoom() {
+  mutating func toggleZoom() throws(InputRefusal) {
     guard tabTakesKeys else {
-      return showError(
+      throw InputRefusal(
         "a window is open; press Esc to close it, then \(keys.name(of: .togglePaneZoom)) to zoom")
     }
-    guard tab != .start else { return showError("the Start tab cannot be zoomed") }
+    guard tab != .start else { throw InputRefusal("the Start tab cannot be zoomed") }
     guard !display.isZoomed else { return zoomOut() }
     display.isZoomed = true
     let paneDescription =
@@ -26,9 +26,9 @@ extension Model {
   }
 
   /// Switches big mode, the enlarged layout for projectors, on or off.
-  mutating func setBigMode(_ isBigMode: Bool) {
+  mutating func setBigMode(_ isBigMode: Bool) throws(InputRefusal) {
     guard display.wantsBigMode != isBigMode else {
-      return showError(
+      throw InputRefusal(
         isBigMode
           ? "the display is already large; press \(keys.name(of: .leaveBigMode)) for the normal display"
           : display.isBigModeForced

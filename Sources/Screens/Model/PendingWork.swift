@@ -11,7 +11,7 @@ internal import Simulation
 struct PendingWork: Sendable {
   /// The command, breakpoint search or lesson line that started the work.
   enum Origin: Sendable {
-    case command(Command, explanation: String?)
+    case command(Command, StartedCommand)
     case historyNavigation(TimeCommand)
     /// The simulation runs forwards until a breakpoint's condition becomes true.
     case runToBreakpoint
@@ -26,14 +26,7 @@ struct PendingWork: Sendable {
   var resumableOperation: ResumableOperation
   /// Whether the command was typed at the `:` prompt, where any error is then shown.
   var wasTypedAtPrompt = false
-  /// The state of the history when the work began; `startedInPast` is true if the user had rewound
-  /// to an earlier step.
-  let (initialBranchCount, initialStepCount, startedInPast): (Int, Int, Bool)
-  let startStep: Int
-  let initialBranchNames: [String]
-  /// The user's note at `startStep` when the work began, kept because a `note` command may
-  /// overwrite it.
-  let originalUserNote: String?
+  let start: WorkStart
 
   /// Whether the work moves through time; a fault, a repair or a request leaves a run running.
   var pausesRun: Bool {
@@ -44,23 +37,39 @@ struct PendingWork: Sendable {
   init(_ origin: Origin, _ resumableOperation: ResumableOperation, in history: History) {
     self.origin = origin
     self.resumableOperation = resumableOperation
-    (initialBranchCount, initialStepCount) = (history.branches.count, history.stepCount)
-    startStep = history.step
-    startedInPast = history.step < history.end
-    initialBranchNames = history.branches.map(\.name)
-    originalUserNote = history.note(at: history.step)
+    start = WorkStart(history)
   }
 
-  init(_ command: Command, explaining explanation: String? = nil, in history: History) {
-    let remark: String? =
-      history.warning(before: .command(command)) ?? explanation
-      ?? history.world.remarkOnOtherMatchingMessages(command)
-    self.init(.command(command, explanation: remark), ResumableOperation(command), in: history)
+  init(_ started: StartedCommand, in history: History) {
+    let command = started.input.commands[0]
+    self.init(.command(command, started), ResumableOperation(command), in: history)
   }
 
   init(_ command: TimeCommand, in history: History) {
     self.init(.historyNavigation(command), ResumableOperation(command), in: history)
   }
+}
+
+/// The state of the history when a command or other work began.
+struct WorkStart: Sendable {
+  let step: Int
+  /// The number of steps on all branches.
+  let stepCount: Int
+  /// Whether the user had gone back to an earlier step.
+  let isInPast: Bool
+  let branchNames: [String]
+  /// The user's note at `step`, which a `note` command may overwrite.
+  let note: String?
+
+  init(_ history: History) {
+    step = history.step
+    stepCount = history.stepCount
+    isInPast = history.step < history.end
+    branchNames = history.branches.map(\.name)
+    note = history.note(at: history.step)
+  }
+
+  var branchCount: Int { branchNames.count }
 }
 
 /// Runs long operations a few steps at a time, so that the screen stays responsive.
@@ -82,51 +91,47 @@ extension Model {
     workQueue.currentWork != nil || workQueue.awaitsJob || workQueue.pastedLines != nil
   }
 
-  /// Makes `work` the pending work and starts to run it; returns false on an error.
-  @discardableResult
-  mutating func begin(_ work: PendingWork) -> Bool {
+  /// Makes `work` the pending work and starts to run it.
+  mutating func begin(_ work: PendingWork) throws(InputRefusal) {
     workQueue.currentWork = work
-    return startPendingWork()
+    try startPendingWork()
   }
 
-  /// Starts to run the pending work; returns false on an error.
+  /// Starts to run the pending work.
   ///
   /// If `workQueue.runsWorkInSlices` is true, this call is limited to roughly `initialStepBudget`
   /// steps. Otherwise the work runs until it ends or is interrupted.
-  @discardableResult
-  mutating func startPendingWork() -> Bool {
+  mutating func startPendingWork() throws(InputRefusal) {
     if workQueue.currentWork?.pausesRun != false { isRunning = false }
     if workQueue.pastedLines == nil { workQueue.completedStepCount = 0 }
     repeat {
-      if !continueWork(for: Self.initialStepBudget) { return false }
-      if workQueue.runsWorkInSlices { return true }
+      try continueWork(for: Self.initialStepBudget)
+      if workQueue.runsWorkInSlices { return }
       workQueue.reportStep(history.step)
       if workQueue.currentWork != nil, workQueue.isInterruptRequested() { stopWorking() }
     } while workQueue.currentWork != nil
-    return true
   }
 
   /// Starts a command that the user typed at the `:` prompt.
   ///
   /// If the command fails, the prompt shows the error.
-  mutating func begin(typed work: PendingWork) {
+  mutating func begin(typed work: PendingWork) throws(InputRefusal) {
     var work = work
     work.wasTypedAtPrompt = true
-    begin(work)
+    try begin(work)
   }
 
-  /// Runs `work` to its end without interruption; returns false on an error.
+  /// Runs `work` to its end without interruption.
   ///
   /// Use this method for quick operations, such as a jump to a step.
-  mutating func runToCompletion(_ work: PendingWork) -> Bool {
+  mutating func runToCompletion(_ work: PendingWork) throws(InputRefusal) {
     if work.pausesRun { isRunning = false }
     workQueue.currentWork = work
-    return continueWork(for: .max)
+    try continueWork(for: .max)
   }
 
-  /// Continues the pending work for roughly `steps` steps; returns false if an error stops the
-  /// work.
-  private mutating func continueWork(for steps: Int) -> Bool {
+  /// Continues the pending work for roughly `steps` steps.
+  private mutating func continueWork(for steps: Int) throws(InputRefusal) {
     var remainingSteps = steps
     while var work = workQueue.currentWork, remainingSteps > 0 {
       // Drop the stored work first, so that updating the local value does not trigger
@@ -138,39 +143,29 @@ extension Model {
         workQueue.completedStepCount += remainingBefore - remainingSteps
         guard isDone else {
           workQueue.currentWork = work
-          return true
+          return
         }
       } catch {
-        guard handleError(error, of: work) else { return false }
+        try handleError(error, of: work)
         continue
       }
-      handleCompletion(work)
+      try handleCompletion(work)
     }
-    return true
   }
 
-  /// Shows the result of finished work, and updates the undo log if needed.
+  /// Shows the result of finished work.
   ///
   /// If the work was one line of a lesson, the lesson continues instead.
-  private mutating func handleCompletion(_ work: PendingWork) {
+  private mutating func handleCompletion(_ work: PendingWork) throws(InputRefusal) {
     switch work.origin {
-    case .command, .historyNavigation(.forward), .historyNavigation(.next):
-      playback.undoLog.record(from: work.startStep, in: history)
-    default: break
-    }
-    switch work.origin {
-    case .command(let command, let explanation):
-      recordQuestion(command, after: work.startStep)
-      showCommandNotice(command.text, explanation, work)
-      pauseIfCommandsStopRun(after: work.startStep)
-      leaveTour(unlessItExpects: command)
+    case .command(_, let started): finish(started)
     case .historyNavigation(let command): reportHistoryCommand(command, work)
     case .runToBreakpoint: reportBreakpoint()
     case .lesson(let lessonSegment):
-      if history.branches.count < work.initialBranchCount {
-        teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
+      if history.branches.count < work.start.branchCount {
+        teachingAids.lesson?.updateBranchIndices(work.start.branchNames, toMatch: history)
       }
-      continuePlayingLesson(lessonSegment)
+      try continuePlayingLesson(lessonSegment)
     case .lessonBreakpointCheck:
       reportBreakpoint()
       showNoticeIfLessonBranched()
@@ -178,28 +173,24 @@ extension Model {
     if work.wasTypedAtPrompt { returnToTab() }
   }
 
-  /// Reports that `work` has failed.
-  ///
-  /// Returns true if the work is part of a lesson, because a lesson carries on after an error.
-  private mutating func handleError(_ error: CommandError, of work: PendingWork) -> Bool {
+  /// Throws the error of failed work, unless that is a lesson, which carries on to its next stop.
+  private mutating func handleError(_ error: CommandError, of work: PendingWork)
+    throws(InputRefusal)
+  {
     if case .lesson(var lessonSegment) = work.origin {
       recordProblem(
         error.description + unmetConditionExplanation(lessonSegment), on: &lessonSegment)
-      continuePlayingLesson(lessonSegment)
-      return true
+      try continuePlayingLesson(lessonSegment)
+      return
     }
     if work.resumableOperation.hasFoundNothing, workQueue.pastedLines == nil,
       world.clients.contains(where: { $0.outstandingRequest != nil })
     {
-      explain(failedJump: error)
-      return false
+      return try explain(failedJump: error)
     }
-    showError(error.description)
-    if work.wasTypedAtPrompt {
-      setOverlay(.prompt)
-      prompt.rejectionReason = error.description
-    }
-    return false
+    // A long command has closed the prompt to show its progress.
+    if work.wasTypedAtPrompt, !display.isPlainMode { setOverlay(.prompt) }
+    throw InputRefusal(error)
   }
 
   // MARK: Running in slices
@@ -212,29 +203,30 @@ extension Model {
   ///   caller must perform the effect before calling again.
   package mutating func continueWork(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
     guard isWorking else { return .none }
-    var previousState = stateSnapshot
-    if workQueue.awaitsJob {
-      repeat { continueJob(at: clock()) } while workQueue.awaitsJob && clock() < limit
-      showJobProgress()
-      refreshDerivedState(previousState)
+    return change { model in
+      guard model.workQueue.awaitsJob else {
+        return model.continueCommands(until: limit, clock: clock)
+      }
+      model.continueJob(until: limit, clock: clock)
       return .none
     }
+  }
+
+  private mutating func continueCommands(until limit: Duration, clock: () -> Duration)
+    -> UpdateEffect
+  {
     var effect = UpdateEffect.none
     repeat {
       effect = workQueue.currentWork == nil ? runPastedLines() : .none
-      if effect == .none { _ = continueWork(for: Self.stepsPerClockCheck) }
-    } while isWorking && !workQueue.awaitsJob && effect == .none && clock() < limit
-    if isWorking, effect == .none {
-      // Run one more step separately, so that the screen highlights just the changes made by that
-      // step.
-      previousState = self.stateSnapshot
-      _ = continueWork(for: 1)
-    }
+      guard effect == .none else { break }
+      do throws(InputRefusal) { try continueWork(for: Self.stepsPerClockCheck) } catch {
+        report(error)
+      }
+    } while isWorking && !workQueue.awaitsJob && clock() < limit
     workQueue.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
     // Leave the prompt open between pasted commands, because it may be showing the previous
     // command's error.
     if workQueue.progress != nil, workQueue.currentWork != nil { returnToTab() }
-    refreshDerivedState(previousState)
     return effect
   }
 

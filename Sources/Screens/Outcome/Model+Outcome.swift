@@ -8,11 +8,11 @@ internal import Simulation
 /// Decides what an outcome is about.
 extension Model {
   /// Sends a request if the question would otherwise show nothing, and returns a remark on it.
-  mutating func prepareOutcome() -> String? {
+  mutating func prepareOutcome() throws(InputRefusal) -> String? {
     var remark: String?
     if needsRequest {
       let client: ClientID? = clientInQuestion
-      sendAutomaticRequest(from: client)
+      try sendAutomaticRequest(from: client)
       remark =
         client.map { "\($0) had no request waiting, and has sent one" }
         ?? "no request was waiting, so a client has sent one"

@@ -1,3 +1,4 @@
+internal import Cells
 internal import Evidence
 internal import Language
 internal import PBFT
@@ -10,39 +11,39 @@ extension Model {
 
   mutating func beginOutcome(
     to purpose: OutcomeJob.Purpose = .show, ignoresLaterCommands: Bool = false
-  ) {
-    if presentation.isPlayingLessonAnswer { return resumeLessonAnswer(at: .max) }
+  ) throws(InputRefusal) {
+    if presentation.isPlayingLessonAnswer { return try resumeLessonAnswer(at: .max) }
     let hasLinesToPlay: Bool = lesson.map { !$0.isOver } ?? false
     let isAtStartOfFile: Bool = hasPlainFile && hasLinesToPlay && history.end == 0
     if isAtStartOfFile {
       lesson?.awaitsOutcome = true
-      return moveInLesson(nextLessonMove)
+      return try moveInLesson(nextLessonMove)
     }
+    if isBeforeLessonsFirstStep {
+      throw InputRefusal("nothing has happened yet; \(hint(.nextLessonStop))")
+    }
+    let remark = try prepareOutcome()
     do throws(CommandError) {
-      if isBeforeLessonsFirstStep {
-        throw CommandError("nothing has happened yet", help: hint(.nextLessonStop))
-      }
-      let remark: String? = prepareOutcome()
       let fork: OutcomeJob.Fork? = ignoresLaterCommands ? try history.forkBeforeNextCommand() : nil
       let trial: OutcomeTrial = OutcomeTrial(
         fork?.history ?? history, answering: currentQuestion, comparingWith: defaultsToCompare,
         findsRemedies: !isExerciseUnsolved && !hasUnsolvedExercise)
       workQueue.outcome = OutcomeJob(trial, to: purpose, on: fork, remark: remark)
     } catch {
-      return refuseJob(error)
+      throw InputRefusal(error)
     }
-    startJob()
+    try startJob()
   }
 
   /// Reports that a jump has found nothing, and what happens instead.
-  mutating func explain(failedJump error: CommandError) {
+  mutating func explain(failedJump error: CommandError) throws(InputRefusal) {
     let trial: OutcomeTrial = OutcomeTrial(history, findsRemedies: false)
     workQueue.outcome = OutcomeJob(trial, to: .explainFailedJump(error))
-    startJob()
-    if display.isPlainMode { finishJob(clock: { .seconds(0) }) }
+    try startJob()
+    if display.isPlainMode { try finishJob() }
   }
 
-  mutating func continueOutcome() {
+  mutating func continueOutcome() throws(InputRefusal) {
     guard var job = workQueue.outcome.take() else { return }
     do throws(CommandError) {
       switch try job.advance(in: history) {
@@ -55,7 +56,7 @@ extension Model {
       case .explained(let causes): presentation.addCauses(causes)
       }
     } catch {
-      return showError(error.description)
+      throw InputRefusal(error)
     }
     if !workQueue.awaitsJob { playAnswer(ifWantedBy: job.purpose) }
   }
@@ -103,11 +104,11 @@ extension Model {
     if let shownOutcome { window = TurningPointsWindow(shownOutcome) }
   }
 
-  mutating func swapQuorums() {
+  mutating func swapQuorums() throws(InputRefusal) {
     guard presentation.isOutcomeOpen else { return }
     let scene: Scene = Scene(self)
     guard OutcomeQuorums(scene, in: BodyLayout(scene).tabContent) != nil else {
-      return showError(
+      throw InputRefusal(
         "the quorums do not fit; press \(keys.name(of: .explainProgress)) to see them")
     }
     presentation.swapQuorums()
@@ -127,8 +128,9 @@ extension Model {
       refreshDiagnoses()
       return !isOnlyLookingAhead
     }
-    continueOutcome()
-    if !isSearchingForCauses { refreshDerivedState(stateSnapshot) }
+    do throws(InputRefusal) { try continueOutcome() } catch { report(error) }
+    // Only the last slice changes the screen, so the others need no refresh.
+    if !isSearchingForCauses { _ = update(.tick) }
     return !isSearchingForCauses
   }
 }

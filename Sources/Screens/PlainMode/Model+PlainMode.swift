@@ -22,8 +22,8 @@ extension Model {
     returnToTab()
     notice = nil
     display.isPlainMode = true
-    guard line.utf8.count <= Self.maxLineLength else {
-      output("the line has \(line.utf8.count) bytes, but the limit is \(Self.maxLineLength)")
+    do throws(InputRefusal) { try Self.checkLength(of: line) } catch {
+      output(error.reason)
       return .none
     }
     // Ignore comments and Markdown code fences, but not empty lines: pressing Enter advances the
@@ -34,10 +34,15 @@ extension Model {
     if isAnswerWithoutKeyword(line.withoutFullWidthForms) {
       line = "answer \(line.withoutFullWidthForms)"
     }
-    if startsTask(line) { _ = perform(.next, [], printLine) }
+    if startsTask(line) {
+      do throws(InputRefusal) { _ = try moveAndPrint(.enter, printLine) } catch {
+        printLine(error.reason)
+      }
+    }
     let startPosition: Moment = positionInHistory(ofStep: history.step)
     let startStop: Int? = latestStopIndex
-    let effect: UpdateEffect = respond(to: line, printLine)
+    var effect = UpdateEffect.none
+    do throws(InputRefusal) { effect = try respond(to: line, printLine) } catch { report(error) }
     returnToTab()
     printNotice(output)
     let hasMoved: Bool = positionInHistory(ofStep: history.step) != startPosition
@@ -61,32 +66,31 @@ extension Model {
   /// Executes one input line.
   ///
   /// Commands and queries that are specific to `--plain` mode are handled here. Other lines go to
-  /// the general command prompt.
-  mutating func respond(to line: String, _ printLine: (String) -> Void) -> UpdateEffect {
-    let plainLine: String = line.withoutFullWidthForms
-    if reversesUndo(plainLine) { return redoAndPrintPosition(printLine) }
-    let words: [String] = plainLine.split(separator: " ").map { $0.lowercased() }
+  /// the command language.
+  mutating func respond(to line: String, _ printLine: (String) -> Void) throws(InputRefusal)
+    -> UpdateEffect
+  {
+    let words = line.lowercasedWords
+    let word = commandWord(in: words)
     // A file's name is taken as it is typed.
-    let source: String = PlainModeCommand(words) == .open ? line : plainLine
-    let arguments: [String] = source.split(separator: " ").dropFirst().map(String.init)
-    if reloadsFile(plainLine) { return .reload }
+    let arguments = (word == .open ? line : line.withoutFullWidthForms).arguments
     // If the argument of `tab` is not a tab's name, try to read the line as an informal command.
     // For example, `tab 2` means `show network`.
-    if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(stableName: name) == nil,
+    if word == .tab, let name = arguments.first, Tab(stableName: name) == nil,
       let commands = commands(fromInformalLine: line)
     {
-      return executeAndPrint(interpreted: commands, printLine)
+      return try executeAndPrint(interpreted: commands, printLine)
     }
     guard let query = TabQuery(words) else {
-      return PlainModeCommand(words).map { perform($0, arguments, printLine) }
-        ?? executeAndPrint(line, printLine)
+      guard let word else { return try executeAndPrint(line, printLine) }
+      return try perform(word, arguments, printLine)
     }
     if !world.isAvailable(query) {
       printLine(world.pbftOnlyMessage)
     } else if let lines = query.outputLines(&self, arguments) {
       lines.forEach(printLine)
     } else if !arguments.isEmpty, let commands = commands(fromInformalLine: line) {
-      return executeAndPrint(interpreted: commands, printLine)
+      return try executeAndPrint(interpreted: commands, printLine)
     } else {
       printLine(
         "expected \(query.usagePattern)"
@@ -95,39 +99,10 @@ extension Model {
     return .none
   }
 
-  private mutating func redoAndPrintPosition(_ printLine: (String) -> Void) -> UpdateEffect {
-    let previousState: (moment: Moment, world: World) = stateSnapshot
-    defer { refreshDerivedState(previousState) }
-    let effect: UpdateEffect = redo()
-    if effect == .none { printLine(positionText) }
-    return effect
-  }
-
   private var validNamesText: String {
     let clients: String = world.clients.map(\.id.description).joined(separator: ", ")
     return "valid names are R0 to R\(totalReplicaCount - 1), \(clients)"
   }
-
-  /// Returns whether the line answers the current quiz question without the `answer` keyword, such
-  /// as `3` for `answer 3`.
-  ///
-  /// Answers that are words or digests need the keyword, because they could be mistaken for
-  /// commands.
-  func isAnswerWithoutKeyword(_ line: String) -> Bool {
-    guard let activeQuestion, !activeQuestion.isRevealed, !line.isEmpty else { return false }
-    if Int(line) != nil { return true }
-    return activeQuestion.question.answerKind != .word
-      && activeQuestion.question.answerKind != .digest
-      && PlainModeCommand([line]) == nil
-      && (try? activeQuestion.question.studentAnswer(
-        parsing: line, in: Vocabulary(world.configuration)))
-        != nil
-  }
-
-  /// The maximum length of an input line in UTF-8 bytes.
-  ///
-  /// It leaves room for a command with the longest possible file path.
-  static let maxLineLength = 10_000
 
   /// Prints and clears the pending status or error message.
   ///
@@ -185,100 +160,5 @@ extension Model {
     model.cursor.replica = replica
     let reasons = WhyWindowDrawing(scene: Scene(model)).explainReachedPhase(PhaseGridCell(n, phase))
     return reasons == lines ? lines : lines + reasons.map { "  " + $0 }
-  }
-
-  // MARK: Reporting steps
-
-  /// Runs `body`, then prints the simulation steps that it performed.
-  ///
-  /// If `body` deleted a history branch, or rewound without advancing again, prints the new
-  /// position instead, in the second case after `rewindPrefix`.
-  mutating func runAndPrintSteps(
-    _ printLine: (String) -> Void, rewindPrefix: String = "", _ body: (inout Model) -> UpdateEffect
-  ) -> UpdateEffect {
-    let (startPosition, branchCount) = (
-      positionInHistory(ofStep: history.step), history.branches.count
-    )
-    let effect = body(&self)
-    guard history.branches.count >= branchCount else {
-      printLine(positionText)
-      return effect
-    }
-    let commonStep = lastCommonStep(with: startPosition)
-    if commonStep < startPosition.step, commonStep < history.step {
-      printLine("going back to step \(commonStep) and continuing from there:")
-    }
-    if history.step > commonStep {
-      printSteps((commonStep + 1)...history.step, printLine)
-    } else if commonStep < startPosition.step {
-      printLine(rewindPrefix + positionText)
-    }
-    return effect
-  }
-
-  /// Prints the events of the given steps, unless the user interrupts.
-  private func printSteps(_ steps: ClosedRange<Int>, _ printLine: (String) -> Void) {
-    let formatter: EventFormatter = exactTimeFormatter
-    let omitsVoteCounts: Bool = currentLessonDisplay.omittedParts.contains(.neededVotes)
-    var nextStep = steps.lowerBound
-    var recentSteps: [[TraceEvent]] = history.traceEvents(
-      in: (nextStep - History.maxLookbackSteps)...(nextStep - 1))
-    while nextStep <= steps.upperBound {
-      if workQueue.isInterruptRequested() {
-        printLine("steps \(nextStep) to \(steps.upperBound) were not printed")
-        return
-      }
-      // The history rebuilds past steps by replaying from a snapshot. Print one snapshot interval
-      // at a time, so that no step is replayed twice.
-      let lastStep = min(
-        steps.upperBound, (nextStep / History.snapshotInterval + 1) * History.snapshotInterval)
-      history.visit(nextStep...lastStep) { events in
-        if !preferences.printsStepSummaries {
-          for traceEvent in events { printLine(formatter.traceLine(traceEvent)) }
-        } else if let first = events.first {
-          if recentSteps.count > History.maxLookbackSteps { recentSteps.removeFirst() }
-          recentSteps.append(events)
-          // The shortest sentence gives no reason, and so no number of votes.
-          let sentences: [String] = Narrator(world).sentences(forLastOf: recentSteps[...])
-          let sentence: String = sentences[omitsVoteCounts ? sentences.count - 1 : 0]
-          printLine(
-            "step \(first.step), \(first.time.roundedSecondsText) s: \(sentence)"
-          )
-        }
-      }
-      nextStep = lastStep + 1
-    }
-  }
-
-  /// Executes a navigation command and, if it succeeds, prints the new position instead of each
-  /// step.
-  mutating func navigateAndPrintPosition(_ line: String, _ printLine: (String) -> Void)
-    -> UpdateEffect
-  {
-    let effect = submitToPrompt(line, printLine)
-    if notice?.isError != true { printLine(positionText) }
-    return effect
-  }
-
-  /// Returns the step of the latest common ancestor of `earlier` and the current position in the
-  /// history tree.
-  private func lastCommonStep(with earlier: Moment) -> Int {
-    var step = min(earlier.step, history.step)
-    while step > 0 {
-      let earlierBranch = history.indexOfBranch(storing: Moment(branch: earlier.branch, step: step))
-      if earlierBranch == history.indexOfBranch(storing: step) { break }
-      // The branches differ at this step, so skip back to the later of their two fork points.
-      step = max(
-        history.branches[earlierBranch].forkStep,
-        history.branches[history.indexOfBranch(storing: step)].forkStep
-      )
-    }
-    return step
-  }
-
-  /// The current step, branch and simulated time, as one line.
-  var positionText: String {
-    "step \(history.step) of \(history.end) on branch \(history.branches[history.branch].name), "
-      + "\(world.now.roundedSecondsText) s"
   }
 }

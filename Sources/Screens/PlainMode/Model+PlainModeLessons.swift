@@ -9,26 +9,35 @@ internal import Simulation
 /// Prints a lesson's stops in plain mode.
 extension Model {
   /// Goes to the next or the previous stop, and prints it; without stops, Enter runs one event.
-  mutating func moveAndPrint(_ key: StopKey, _ printLine: (String) -> Void) -> UpdateEffect {
-    guard let stopMove = stopMove(for: key) else {
-      if key == .enter { return runAndPrintSteps(printLine) { $0.performAndRefresh(.forward) } }
-      moveInLesson(nil)
+  mutating func moveAndPrint(_ key: StopKey, _ printLine: (String) -> Void) throws(InputRefusal)
+    -> UpdateEffect
+  {
+    guard let move = stopMove(for: key) else {
+      if key == .enter { return try performAndPrintSteps(.forward, printLine) }
+      // This ends any quiz, and says that no lesson is open.
+      try moveInLesson(nil)
       return .none
     }
-    func move(_ model: inout Model) -> UpdateEffect {
-      let before = model.stateSnapshot
-      defer { model.refreshDerivedState(before) }
-      return model.move(stopMove)
-    }
-    if case .otherPart = stopMove { return move(&self) }
+    let start = PrintedPosition(history)
     let stopCount = lesson?.reachedStops.count
-    if case .stopOfAnswer = stopMove {
-      defer { roundLines.forEach(printLine) }
-      return move(&self)
+    let goesBackFromAnswer = key == .pageUp && presentation.answer != nil
+    let effect: UpdateEffect
+    do throws(InputRefusal) {
+      effect = try change { model throws(InputRefusal) in try model.move(move) }
+    } catch {
+      // A lesson reaches its next stop despite a line with an error.
+      printLessonSteps(since: start, printLine)
+      if lesson?.reachedStops.count != stopCount { printNarration(printLine) }
+      throw error
     }
-    let leavesAnswer = key == .pageUp && presentation.answer != nil
-    let effect = leavesAnswer ? move(&self) : moveInLesson(printLine, move)
-    if lesson?.reachedStops.count != stopCount || notice == nil { printNarration(printLine) }
+    switch move {
+    case .startOfAnswer, .stopOfAnswer: roundLines.forEach(printLine)
+    case .inLesson, .nextExercise:
+      if !goesBackFromAnswer { printLessonSteps(since: start, printLine) }
+      let wasInterrupted = move == .inLesson(.newStop) && lesson?.reachedStops.count == stopCount
+      if !wasInterrupted { printNarration(printLine) }
+    case .page, .otherPart, .beforeAnswer, .afterAnswer, .afterLecture: break
+    }
     return effect
   }
 
@@ -87,14 +96,9 @@ extension Model {
 
   var lessonOmitsSteps: Bool { pictureInPlaceOfSteps != nil }
 
-  /// Moves in the lesson, and prints the steps on the way unless the stop that it reaches omits them.
-  mutating func moveInLesson(_ printLine: (String) -> Void, _ move: (inout Model) -> UpdateEffect)
-    -> UpdateEffect
-  {
-    var lines: [String] = []
-    let effect: UpdateEffect = runAndPrintSteps(
-      { lines.append($0) }, rewindPrefix: "the lesson goes back to ", move)
-    if !lessonOmitsSteps { lines.forEach(printLine) }
-    return effect
+  /// Prints the steps on the way to a lesson's stop, unless that stop omits them.
+  func printLessonSteps(since start: PrintedPosition, _ printLine: (String) -> Void) {
+    guard !lessonOmitsSteps else { return }
+    printSteps(since: start, rewindPrefix: "the lesson goes back to ", printLine)
   }
 }

@@ -1,33 +1,42 @@
+internal import PBFT
 internal import Cells
 internal import Language
 internal import PromptLanguage
 internal import Scenarios
 internal import Simulation
 
-/// Execution of typed commands in the line-based `--plain` mode, which reuses the full-screen
-/// interface's command prompt.
+/// Executes the command language in plain mode, and prints what each command has done.
 extension Model {
   /// Executes a command or evaluates a condition, and prints the result; prints an error if the
   /// line is neither.
-  mutating func executeAndPrint(_ line: String, _ printLine: (String) -> Void) -> UpdateEffect {
-    let vocabulary: Vocabulary = Vocabulary(world.configuration)
-    let parseError: LanguageError
+  mutating func executeAndPrint(_ line: String, _ printLine: (String) -> Void) throws(InputRefusal)
+    -> UpdateEffect
+  {
+    let command: PromptCommand
     do throws(LanguageError) {
-      return executeAndPrint(try PromptCommand(parsing: line, in: vocabulary), printLine)
-    } catch { parseError = error }
-    if let condition = try? Condition(parsing: line, in: vocabulary) {
+      command = try PromptCommand(parsing: line, in: Vocabulary(world.configuration))
+    } catch {
+      return try interpretAndPrint(line, rejectedWith: error, printLine)
+    }
+    return try executeAndPrint(command, printLine)
+  }
+
+  private mutating func interpretAndPrint(
+    _ line: String, rejectedWith rejection: LanguageError, _ printLine: (String) -> Void
+  ) throws(InputRefusal) -> UpdateEffect {
+    if let condition = try? Condition(parsing: line, in: Vocabulary(world.configuration)) {
       printTruthValue(of: condition, printLine)
       return .none
     }
+    let commands: [PromptCommand]
     do throws(LanguageError) {
-      return executeAndPrint(
-        interpreted: try PromptCommand.interpretInformalLine(
-          line, rejectedWith: parseError, in: promptContext),
-        printLine)
+      commands = try PromptCommand.interpretInformalLine(
+        line, rejectedWith: rejection, in: promptContext)
     } catch {
       printError(error, in: line, printLine)
       return .none
     }
+    return try executeAndPrint(interpreted: commands, printLine)
   }
 
   /// Translates informal input into commands, such as `select R1` into `focus R1`; returns nil if
@@ -40,81 +49,74 @@ extension Model {
   /// Tells the user how their input was interpreted (`read as: …`), and then executes the commands.
   mutating func executeAndPrint(
     interpreted commands: [PromptCommand], _ printLine: (String) -> Void
-  )
+  ) throws(InputRefusal)
     -> UpdateEffect
   {
     printLine("read as: \(Self.canonicalText(of: commands))")
-    guard commands.count > 1 else { return executeAndPrint(commands[0], printLine) }
+    guard commands.count > 1 else { return try executeAndPrint(commands[0], printLine) }
     guard commands.allSatisfy(\.actsAtOnce) else {
-      return executeAndPrintInOrder(commands, printLine)
+      return try executeAndPrintInOrder(commands, printLine)
     }
-    let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.performAndRefresh(commands) }
-    if let rejection = prompt.rejectionReason { showError(rejection) }
-    prompt.replace(with: "")
-    return effect
+    return try submitAndPrintSteps(commands, printLine)
   }
 
   /// Executes commands until one fails, or needs the caller to act, as `save` does.
   private mutating func executeAndPrintInOrder(
     _ commands: [PromptCommand], _ printLine: (String) -> Void
-  ) -> UpdateEffect {
+  ) throws(InputRefusal) -> UpdateEffect {
     for (index, command) in commands.enumerated() {
       if let notice, index > 0 { printLine(notice.text) }
       notice = nil
-      let effect: UpdateEffect = executeAndPrint(command, printLine)
-      guard effect != .none || notice?.isError == true else { continue }
-      let skipped: [PromptCommand] = Array(commands[(index + 1)...])
-      guard !skipped.isEmpty else { return effect }
-      let note: String = "skipped: \(Self.canonicalText(of: skipped))"
-      if let notice, notice.isError {
-        showError("\(notice.text); \(note)")
-      } else {
-        printLine("\(note), because `\(command.text)` must be last on its line")
+      let remaining = Array(commands[(index + 1)...])
+      guard !remaining.isEmpty else { return try executeAndPrint(command, printLine) }
+      let note = "skipped: \(Self.canonicalText(of: remaining))"
+      let effect: UpdateEffect
+      do throws(InputRefusal) { effect = try executeAndPrint(command, printLine) } catch {
+        throw InputRefusal("\(error.reason); \(note)")
       }
+      // Unlike an outcome, a search needs the caller's clock.
+      if workQueue.search == nil { finishSearch(clock: { .seconds(0) }, output: printLine) }
+      guard effect != .none || isWorking else { continue }
+      printLine("\(note), because `\(command.text)` must be last on its line")
       return effect
     }
     return .none
   }
 
-  private mutating func performAndRefresh(_ commands: [PromptCommand]) -> UpdateEffect {
-    let previousState: (moment: Moment, world: World) = stateSnapshot
-    defer { refreshDerivedState(previousState) }
-    return execute(commands)
-  }
-
-  private mutating func executeAndPrint(_ command: PromptCommand, _ printLine: (String) -> Void)
+  mutating func executeAndPrint(_ command: PromptCommand, _ printLine: (String) -> Void)
+    throws(InputRefusal)
     -> UpdateEffect
   {
-    let line: String = command.text
     switch command {
     case .query(let query):
       answerWithEvidence(query).forEach(printLine)
       return .none
     case .search(.outcome) where presentation.isPlayingLessonAnswer:
       defer { roundLines.forEach(printLine) }
-      return submitToPrompt(line, printLine)
-    case .file, .search: return submitToPrompt(line, printLine)
-    case .screen(let command): return executeAndPrint(command, printLine)
+      return try submit([command])
+    case .file, .search: return try submit([command])
+    case .screen(let command): return try executeAndPrint(command, printLine)
     case .classroom(.continueLesson, _) where lesson == nil:
-      return executeAndPrint(ScreenCommand.withoutArguments(.play), printLine)
-    case .classroom: return executeAndPrint(classroomLine: line, printLine)
+      return try executeAndPrint(ScreenCommand.withoutArguments(.play), printLine)
+    case .classroom(let command, let line):
+      return try executeAndPrint(command, typedAs: line, printLine)
     case .statement(.historyCommand(.next(.round))), .statement(.historyCommand(.previous(.round))):
-      let effect: UpdateEffect = submitToPrompt(line, printLine)
-      if notice?.isError != true {
-        (shownRound == nil ? [positionText] : roundLines).forEach(printLine)
-      }
+      let effect: UpdateEffect = try submit([command])
+      let lines = shownRound == nil ? [positionText] : roundLines
+      lines.forEach(printLine)
       return effect
-    case .statement(.historyCommand(.goTo)): return navigateAndPrintPosition(line, printLine)
+    case .statement(.historyCommand(.goTo(let step, let branch))):
+      return try goAndPrintPosition(.goTo(step: step, branch: branch), printLine)
     case .statement(.lesson(.show(let tabSelection))):
-      let effect: UpdateEffect = submitToPrompt(line, printLine)
-      guard notice?.isError != true, let shownTab = Tab(tabSelection) else { return effect }
-      return perform(.tab, [shownTab.stableName], printLine)
+      let effect: UpdateEffect = try submit([command])
+      guard let shownTab = Tab(tabSelection) else { return effect }
+      return try perform(.tab, [shownTab.stableName], printLine)
     case .statement:
       let oldStatus: String = assignmentStatusText
-      let effect: UpdateEffect = runAndPrintSteps(printLine) { $0.submitToPrompt(line, printLine) }
+      let effect: UpdateEffect = try submitAndPrintSteps([command], printLine)
       // Omit a status message that only repeats the command, because the printed events already
       // confirm it.
-      if notice?.text == line { notice = nil }
+      if notice?.repeatsEvent ?? false { notice = nil }
       let newStatus: String = assignmentStatusText
       if notice == nil, newStatus != oldStatus, !newStatus.isEmpty { printLine("# \(newStatus)") }
       return effect
@@ -134,31 +136,40 @@ extension Model {
     return evidence + (evidence.isEmpty || world.hasWaitingRequest(of: nil) ? answer(query) : [])
   }
 
-  private mutating func executeAndPrint(classroomLine line: String, _ printLine: (String) -> Void)
-    -> UpdateEffect
-  {
-    let previousLessonStopIndex: Int? = latestStopIndex
-    let effect: UpdateEffect = moveInLesson(printLine) { $0.submitToPrompt(line, printLine) }
-    guard effect == .none else { return effect }
-    if latestStopIndex != previousLessonStopIndex {
-      printNarration(printLine)
-    } else if notice == nil {
+  private mutating func executeAndPrint(
+    _ command: ClassroomCommand, typedAs line: String, _ printLine: (String) -> Void
+  ) throws(InputRefusal) -> UpdateEffect {
+    let start = PrintedPosition(history)
+    let startStop = latestStopIndex
+    // A lesson reaches its next stop despite a line with an error.
+    defer { if latestStopIndex != startStop { printNarration(printLine) } }
+    var effect = UpdateEffect.none
+    do throws(InputRefusal) {
+      defer { printLessonSteps(since: start, printLine) }
+      effect = try submit([.classroom(command, line)])
+    } catch {
+      guard case .syntax(let syntaxError) = error else { throw error }
+      printError(syntaxError, in: line, printLine)
+    }
+    let repliesWithNotice = [.hint, .solution, .reset].contains(command)
+    if effect == .none, latestStopIndex == startStop, !repliesWithNotice {
       printQuestion(printLine)
     }
     return effect
   }
 
   private mutating func executeAndPrint(_ command: ScreenCommand, _ printLine: (String) -> Void)
+    throws(InputRefusal)
     -> UpdateEffect
   {
     switch command {
     // These commands only show information, so print that information as text.
     case .help, .state, .log, .withoutArguments(.whereAmI), .withoutArguments(.faults),
       .withoutArguments(.invariants):
-      return respond(to: command.text, printLine)
+      return try respond(to: command.text, printLine)
     case .withoutArguments(.play):
       printLine("plain mode does not run by itself; running `run 1s`")
-      return executeAndPrint("run 1s", printLine)
+      return try executeAndPrint(.statement(.command(.run(.seconds(1)))), printLine)
     case .withoutArguments(.demos), .withoutArguments(.exercises):
       let kind: DemoFile.Kind = command == .withoutArguments(.demos) ? .lesson : .exercise
       for demo in scenarioLibrary.demos where demo.kind == kind {
@@ -179,10 +190,11 @@ extension Model {
       }
       return .none
     case .playAnswer:
-      let effect: UpdateEffect = submitToPrompt(command.text, printLine)
-      if !isWorking, notice?.isError != true { roundLines.forEach(printLine) }
+      let effect: UpdateEffect = try submit([.screen(command)])
+      if !isWorking { roundLines.forEach(printLine) }
       return effect
-    case .withoutArguments(.replay): return navigateAndPrintPosition("goto 0", printLine)
+    case .withoutArguments(.replay):
+      return try goAndPrintPosition(.goTo(step: 0, branch: nil), printLine)
     case .withoutArguments(.faster), .withoutArguments(.slower), .withoutArguments(.zoom),
       .withoutArguments(.redraw), .withoutArguments(.legend),
       .withoutArguments(.tour):
@@ -192,19 +204,28 @@ extension Model {
       .withoutArguments(.picture),
       .withoutArguments(.quit), .withoutArguments(.newSession),
       .withoutArguments(.saveAndQuit):
-      return submitToPrompt(command.text, printLine)
+      return try submit([.screen(command)])
     }
   }
 
-  /// Types the line into the prompt, presses Enter, and reports any error.
-  mutating func submitToPrompt(_ line: String, _ printLine: (String) -> Void) -> UpdateEffect {
-    setOverlay(.prompt)
-    prompt.replace(with: line)
-    let effect: UpdateEffect = update(.key(.enter))
-    if let error = prompt.error { printError(error, in: line, printLine) }
-    if let rejection = prompt.rejectionReason { showError(rejection) }
-    prompt.replace(with: "")
-    return effect
+  /// Executes commands as one change, so that what is printed next is up to date.
+  mutating func submit(_ commands: [PromptCommand]) throws(InputRefusal) -> UpdateEffect {
+    notice = nil
+    return try change { model throws(InputRefusal) in try model.execute(commands) }
+  }
+
+  /// Does the same for the action of a key.
+  mutating func submit(_ action: Action) throws(InputRefusal) -> UpdateEffect {
+    try change { model throws(InputRefusal) in try model.perform(action) }
+  }
+
+  /// Executes commands and prints their steps, also those before a refusal.
+  private mutating func submitAndPrintSteps(
+    _ commands: [PromptCommand], _ printLine: (String) -> Void
+  ) throws(InputRefusal) -> UpdateEffect {
+    let start = PrintedPosition(history)
+    defer { printSteps(since: start, printLine) }
+    return try submit(commands)
   }
 
   private func printTruthValue(of condition: Condition, _ printLine: (String) -> Void) {

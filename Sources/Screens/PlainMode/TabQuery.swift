@@ -51,7 +51,9 @@ extension TabDefinition {
         model.historyCache.continueScan(lookup, in: model.history, atMost: nil)
       }
       var (tabCopy, lines): (Self, [String]?) = (model.tabs[Self.self], nil)
-      model.withContext(isPlain: true) { lines = answer(&tabCopy, &$1, words) }
+      do throws(InputRefusal) {
+        try model.withContext(isPlain: true) { lines = answer(&tabCopy, &$1, words) }
+      } catch { model.report(error) }
       return lines
     }
   }

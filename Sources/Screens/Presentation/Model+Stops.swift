@@ -3,7 +3,7 @@ internal import Simulation
 
 /// Carries out the moves between stops, and what their keys do where there is no stop.
 extension Model {
-  mutating func move(_ move: StopMove) -> UpdateEffect {
+  mutating func move(_ move: StopMove) throws(InputRefusal) -> UpdateEffect {
     switch move {
     case .page(let index):
       if narrationOfAnswer == nil { leaveAnswer() }
@@ -13,12 +13,12 @@ extension Model {
       if let answer = presentation.answer { goToStop(index, of: answer) }
     case .inLesson(let lessonMove):
       leaveAnswer()
-      moveInLesson(lessonMove)
+      try moveInLesson(lessonMove)
     case .otherPart(let place): return .openPart(place)
     case .nextExercise:
       leaveAnswer()
       if let exercise = nextExercise { return .open(exercise.path) }
-      showExercises()
+      try showExercises()
     case .beforeAnswer: notice = Notice("this is the question")
     case .afterAnswer: notice = Notice("this is the end of the answer; \(hint(.takeBack))")
     case .afterLecture:
@@ -28,22 +28,29 @@ extension Model {
   }
 
   /// Makes `nextLessonMove` or `previousLessonMove`.
-  mutating func moveInLesson(_ move: LessonMove?) {
+  mutating func moveInLesson(_ move: LessonMove?) throws(InputRefusal) {
     isRunning = false
     teachingAids.quizSession = nil
     switch move {
     case .start:
       presentation.leaveLessonAnswer()
       presentation.turn(toPage: 0)
-      goToStart()
-    case .reachedStop(let index, let round): revisitStop(index, round: round)
-    case .roundOfAnswer(let round): resumeLessonAnswer(at: round)
+      try goToStart()
+    case .reachedStop(let index, let round): try revisitStop(index, round: round)
+    case .roundOfAnswer(let round): try resumeLessonAnswer(at: round)
     case .newStop:
-      returnToLesson()
-      playToNextLessonStop()
-    case .afterLastStop: return showError(noFurtherStopReason)
-    case nil: return showError("no lesson is open; \(hint(.openDemo))")
+      try returnToLesson()
+      try playToNextLessonStop()
+    case .afterLastStop: throw InputRefusal(noFurtherStopReason)
+    case nil: throw InputRefusal("no lesson is open; \(hint(.openDemo))")
     }
+  }
+
+  /// Goes to the last round and the last page of the lesson's current stop.
+  mutating func skipToEndOfStop() throws(InputRefusal) {
+    notice = nil
+    try resumeLessonAnswer(at: .max)
+    presentation.turn(toPage: .max)
   }
 
   private var noFurtherStopReason: String {
@@ -57,26 +64,25 @@ extension Model {
   }
 
   /// Does the job of PgDn or PgUp.
-  mutating func moveToStopOrStep(isForwards: Bool) -> UpdateEffect {
-    if let stopMove = stopMove(for: isForwards ? .pageDown : .pageUp) { return move(stopMove) }
+  mutating func moveToStopOrStep(isForwards: Bool) throws(InputRefusal) -> UpdateEffect {
+    if let stopMove = stopMove(for: isForwards ? .pageDown : .pageUp) { return try move(stopMove) }
     leaveAnswer()
-    if isForwards { stepForward() } else { performHistoryCommand(.back(1)) }
+    if isForwards { try stepForward() } else { try performHistoryCommand(.back(1)) }
     return .none
   }
 
   /// Does the job of Backspace.
-  mutating func goToPreviousStopOrListFaults() -> UpdateEffect {
+  mutating func goToPreviousStopOrListFaults() throws(InputRefusal) -> UpdateEffect {
     if window?.search == nil {
-      if let stopMove = stopMove(for: .backspace) { return move(stopMove) }
+      if let stopMove = stopMove(for: .backspace) { return try move(stopMove) }
       // An answer has no stops while the cluster runs through it.
-      if presentation.answer != nil { return moveToStopOrStep(isForwards: false) }
+      if presentation.answer != nil { return try moveToStopOrStep(isForwards: false) }
     }
     if let activeFilter, activeFilter.isEmpty {
-      showError("the search is empty")
-      return .none
+      throw InputRefusal("the search is empty")
     }
-    if case .nextCommand? = undoTarget { return undo() }
-    listFaults()
+    if case .nextCommand? = undoTarget { return try undo() }
+    try listFaults()
     return .none
   }
 }

@@ -13,22 +13,23 @@ extension Model {
   }
 
   /// Plays the answer to the session's question with this number, from 1, or else to the current one.
-  mutating func playAnswer(toQuestion number: Int?) {
+  mutating func playAnswer(toQuestion number: Int?) throws(InputRefusal) {
     returnToTab()
     guard let number else {
-      if presentation.isPlayingLessonAnswer { return resumeLessonAnswer(at: 0) }
+      if presentation.isPlayingLessonAnswer { return try resumeLessonAnswer(at: 0) }
       return shownOutcome == nil
-        ? beginOutcome(to: .playAnswer(continuesList: false)) : playShownOutcome()
+        ? try beginOutcome(to: .playAnswer(continuesList: false)) : playShownOutcome()
     }
     let questions: [RecordedQuestion] = history.recordedQuestions
     guard questions.indices.contains(number - 1) else {
-      return showError(
+      throw InputRefusal(
         "there is no question \(number); "
           + (questions.isEmpty ? "none has been asked" : "expected 1 to \(questions.count)"))
     }
     history.go(to: questions[number - 1].branch, step: questions[number - 1].question.end)
     leaveAnswer()
-    beginOutcome(to: .playAnswer(continuesList: !display.isPlainMode), ignoresLaterCommands: true)
+    try beginOutcome(
+      to: .playAnswer(continuesList: !display.isPlainMode), ignoresLaterCommands: true)
   }
 
   mutating func playShownOutcome(beforePart nextPartID: Int? = nil) {
@@ -66,6 +67,12 @@ extension Model {
     else { return }
     presentation.show(ShownRound(round, in: history), in: history)
     animateRound(comingFrom: step)
+  }
+
+  /// Describes the deliveries that have just been given as one round.
+  mutating func showRound(of setUp: LogSetUp) {
+    let round = ShownRound(step: history.step, sentences: setUp.sentences, sequence: setUp.sequence)
+    presentation.show(round, in: history)
   }
 
   /// Lets the messages of the shown round travel, after a move forwards.

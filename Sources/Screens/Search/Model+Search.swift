@@ -10,36 +10,40 @@ internal import Simulation
 /// Runs the commands `search` (find an attack), `needed` (find which faults matter) and `retract`
 /// (remove a past command).
 extension Model {
-  mutating func beginSearch(_ command: SearchCommand) {
+  mutating func beginSearch(_ command: SearchCommand) throws(InputRefusal) {
+    guard let stage = try firstStage(of: command) else { return try beginOutcome() }
+    workQueue.search = SearchCommandRunner(command, startingWith: stage)
+    try startJob()
+  }
+
+  /// Returns nil for `outcome`, which is a job of another kind.
+  private func firstStage(of command: SearchCommand) throws(InputRefusal) -> SearchCommandRunner
+    .Stage?
+  {
     do throws(CommandError) {
-      let stage: SearchCommandRunner.Stage
       switch command {
-      case .outcome: return beginOutcome()
+      case .outcome: return nil
       case .search where isExerciseUnsolved:
         throw CommandError(
           "`search` is not available until the exercise is solved", help: "try `hint`")
       case .search(let goal, let options):
-        stage = .searching(try AttackSearch(for: goal, from: world, limits: SearchLimits(options)))
+        return .searching(try AttackSearch(for: goal, from: world, limits: SearchLimits(options)))
       case .findNecessaryFaults(let condition):
-        stage = .minimisingFaults(try NeededFaultsSearch(for: condition, in: history))
+        return .minimisingFaults(try NeededFaultsSearch(for: condition, in: history))
       case .replayWithoutCommand(let step):
-        stage = .replayingWithoutCommand(try ReplayWithoutFault(of: step, in: history))
+        return .replayingWithoutCommand(try ReplayWithoutFault(of: step, in: history))
       }
-      workQueue.search = SearchCommandRunner(command, startingWith: stage)
-    } catch {
-      return refuseJob(error)
-    }
-    startJob()
+    } catch { throw InputRefusal(error) }
   }
 
   /// Adds the run that came closest to the goal of a search to the history.
-  mutating func recordNearestMiss(_ miss: Attack) {
+  mutating func recordNearestMiss(_ miss: Attack) throws(InputRefusal) {
     workQueue.search = SearchCommandRunner(recording: miss, in: history)
-    startJob()
+    try startJob()
   }
 
   /// Advances the search a little, and shows the result if it has finished.
-  mutating func continueSearch(at time: Duration) {
+  mutating func continueSearch(at time: Duration) throws(InputRefusal) {
     guard var runner = workQueue.search.take() else { return }
     do throws(CommandError) {
       guard let (report, newHistory) = try runner.runNextChunk(in: history, at: time) else {
@@ -48,7 +52,7 @@ extension Model {
       }
       show(report, of: runner.command, on: newHistory)
     } catch {
-      showError(error.description)
+      throw InputRefusal(error)
     }
   }
 

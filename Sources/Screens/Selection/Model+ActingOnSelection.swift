@@ -5,17 +5,16 @@ internal import Simulation
 ///
 /// If the action does not apply to that item, an error explains why.
 extension Model {
-  mutating func actOnSelection(_ action: Action) {
-    if actOnCell(action) { return }
+  mutating func actOnSelection(_ action: Action) throws(InputRefusal) {
+    if try actOnCell(action) { return }
     guard let offeredAction = offeredActions.first(where: { $0.action == action }) else {
-      return showError(unavailableActionMessage(action))
+      throw InputRefusal(unavailableActionMessage(action))
     }
     let (selectedEnvelope, inFlightBefore): (Envelope?, [Envelope]) = (
       selectedInFlightMessage, world.inFlight
     )
-    guard performCommands(offeredAction.commands, explaining: offeredAction.explanation),
-      let selectedEnvelope
-    else { return }
+    try give(.chosen(offeredAction.commands, explanation: offeredAction.explanation))
+    guard let selectedEnvelope else { return }
     // If the action removed the selected message from the network, select the next in-flight
     // message.
     let remainingIDs: [Int] = world.inFlight.map(\.id)

@@ -43,24 +43,24 @@ extension Model {
   }
 
   /// Returns false if no cell is selected, or the action is not one on a cell.
-  mutating func actOnCell(_ action: Action) -> Bool {
+  mutating func actOnCell(_ action: Action) throws(InputRefusal) -> Bool {
     guard let n = selectedCell, [.deliver, .deliverAllCopies, .drop].contains(action) else {
       return false
     }
     if !world.supports(.certificates) {
-      showError("cells can be set up only in PBFT; press ↓ to select a message")
+      throw InputRefusal("cells can be set up only in PBFT; press ↓ to select a message")
     } else if limitedAssignment != nil {
-      showError("cells cannot be set up in this task; press ↓ to select a message")
+      throw InputRefusal("cells cannot be set up in this task; press ↓ to select a message")
     } else if action == .drop {
-      toggleHolding(n)
+      try toggleHolding(n)
     } else {
-      advance(n, at: action == .deliver ? replica : nil)
+      try advance(n, at: action == .deliver ? replica : nil)
     }
     return true
   }
 
   /// In a whole column (nil), the replicas that are furthest behind move first, unless they cannot.
-  private mutating func advance(_ n: SequenceNumber, at id: ReplicaID?) {
+  private mutating func advance(_ n: SequenceNumber, at id: ReplicaID?) throws(InputRefusal) {
     let ids: [ReplicaID] =
       id.map { [$0] }
       ?? world.members.replicas.filter { !world.isCrashed($0) && !world.isHoldingBack(n, from: $0) }
@@ -71,84 +71,70 @@ extension Model {
     }
     let unstable: [ReplicaID] = ids.filter { world.hasUnstableCheckpoint(n, at: $0) }
     guard possible == nil, !unstable.isEmpty else {
-      return performPlanned(.advance(id, possible ?? phases.last ?? .executed, n))
+      return try give(.chosen([.advance(id, possible ?? phases.last ?? .executed, n)]))
     }
-    do throws(CommandError) {
-      let commands: [Command] = try world.commandsToStabilise(n, at: unstable)
-      setUp(commands, ["Checkpoint \(n.number) is stable at \(EventFormatter.list(unstable))."])
-    } catch { showError(error.description) }
+    let commands: [Command]
+    do throws(CommandError) { commands = try world.commandsToStabilise(n, at: unstable) } catch {
+      throw InputRefusal(error)
+    }
+    let sentence = "Checkpoint \(n.number) is stable at \(EventFormatter.list(unstable))."
+    try give(.setUp(LogSetUp(commands: commands, sentences: [sentence])))
   }
 
-  private mutating func toggleHolding(_ n: SequenceNumber) {
+  private mutating func toggleHolding(_ n: SequenceNumber) throws(InputRefusal) {
     let commands: [Command] = world.commandsToToggleHolding(n, from: replica)
     let messages: String =
       "The messages for \(n.label) in view \(world.summary(of: replica).view.name)"
     let sentence: String =
       world.isHoldingBack(n, from: replica)
       ? "\(messages) can reach \(replica) again." : "\(messages) are held back from \(replica)."
-    setUp(commands, [sentence])
+    try give(.setUp(LogSetUp(commands: commands, sentences: [sentence])))
   }
 
-  /// Performs `advance` or `end-view`, or shows why that is impossible.
-  mutating func performPlanned(_ command: Command) {
-    if let reason = limitedAssignment?.rejectionReason(for: command) { return showError(reason) }
-    do throws(CommandError) {
-      switch command {
-      case .advance(let id, let phase, let n):
-        let plan: AdvancePlan = try world.planAdvance(of: id, to: phase, n)
-        guard !plan.commands.isEmpty else {
-          return showNotice(
-            "\(id?.description ?? "every replica") has already \(phase.name) \(n.label)")
-        }
-        setUp(plan.commands, as: command, plan.sentences(phase, n), following: n)
-      case .endView:
-        let plan: EndViewPlan = try EndViewPlan(world)
-        guard setUp(plan.commands, as: command, plan.sentences, asking: world.endViewQuestion)
-        else {
-          return
-        }
-        (cursor.tab, display.isZoomed) = (.viewChange, false)
-        cursor.select(plan.replicas[0])
-        tabs[ViewChangeTab.self].showLatestViewChange()
-      default: begin(typed: PendingWork(command, in: history))
-      }
-    } catch {
-      if !offerMoreClients(for: command) { showError(error.description) }
+  /// Works out the deliveries of `advance` or `end-view`, and gives them.
+  ///
+  /// Returns false for any other command, which the simulation performs as it is.
+  mutating func setUpLogs(for command: Command) throws(InputRefusal) -> Bool {
+    if let reason = limitedAssignment?.rejectionReason(for: command) { throw InputRefusal(reason) }
+    switch command {
+    case .advance(let id, let phase, let n): try advance(n, to: phase, at: id)
+    case .endView: try endView()
+    default: return false
     }
-  }
-
-  /// Goes back to where the new primary still had the choice, and starts its view in another way.
-  mutating func play(_ plan: ChoicePlan, asking words: String) {
-    history.seek(plan.step)
-    guard setUp(plan.commands, [words + "."], asking: words) else { return }
-    noteUserAction(named: words)
-    // The deliveries are of no interest, and their notice would take a row from the fates.
-    notice = nil
-  }
-
-  /// Gives commands as a question of their own, so that taking it back leaves earlier ones in place.
-  @discardableResult
-  private mutating func setUp(
-    _ commands: [Command], as name: Command? = nil, _ sentences: [String],
-    following n: SequenceNumber? = nil, asking words: String? = nil
-  ) -> Bool {
-    let work: PendingWork = PendingWork(commands[0], in: history)
-    let plan: PlannedQuestion = PlannedQuestion(
-      parts: words.map { [QuestionPart($0, .clause)] } ?? [], commands: commands,
-      ownIndices: Set(commands.indices))
-    guard var question = perform(plan) else { return false }
-    question.isTakenBackWhole = true
-    history.store(question)
-    playback.undoLog.record(from: question.start, in: history)
-    leaveTour(unlessItExpects: commands[0])
-    returnToTab()
-    isRunning = false
-    noteUserAction()
-    let more: String = commands.count > 1 ? "; and \(commands.count - 1) more" : ""
-    showCommandNotice(
-      name?.text ?? commands[0].text + more, display.isPlainMode ? sentences[0] : nil, work)
-    presentation.show(
-      ShownRound(step: history.step, sentences: sentences, sequence: n), in: history)
     return true
+  }
+
+  private mutating func advance(_ n: SequenceNumber, to phase: Milestone, at id: ReplicaID?)
+    throws(InputRefusal)
+  {
+    let command = Command.advance(id, phase, n)
+    let plan: AdvancePlan
+    do throws(CommandError) { plan = try world.planAdvance(of: id, to: phase, n) } catch {
+      if offerMoreClients(for: command) { return }
+      throw InputRefusal(error)
+    }
+    guard !plan.commands.isEmpty else {
+      return showNotice(
+        "\(id?.description ?? "every replica") has already \(phase.name) \(n.label)")
+    }
+    let setUp = LogSetUp(
+      commands: plan.commands, sentences: plan.sentences(phase, n), name: command, sequence: n)
+    try give(.setUp(setUp))
+  }
+
+  private mutating func endView() throws(InputRefusal) {
+    let plan: EndViewPlan
+    do throws(CommandError) { plan = try EndViewPlan(world) } catch {
+      if offerMoreClients(for: .endView) { return }
+      throw InputRefusal(error)
+    }
+    let setUp = LogSetUp(
+      commands: plan.commands, sentences: plan.sentences, name: .endView,
+      words: world.endViewQuestion)
+    try give(.setUp(setUp))
+    display.isZoomed = false
+    cursor.tab = .viewChange
+    cursor.select(plan.replicas[0])
+    tabs[ViewChangeTab.self].showLatestViewChange()
   }
 }

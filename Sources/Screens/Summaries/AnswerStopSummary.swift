@@ -24,7 +24,7 @@ extension Model {
   /// Runs a question of the session, counted from 1, to its outcome and returns the stops.
   package mutating func answerStops(ofQuestion number: Int) -> [AnswerStopSummary] {
     let question: AskedQuestion = history.recordedQuestions[number - 1].question
-    playAnswer(toQuestion: number)
+    do throws(InputRefusal) { try playAnswer(toQuestion: number) } catch { return [] }
     return takeAnswerStops(titled: "What if \(history.phrase(for: question))?")
   }
 
@@ -33,11 +33,13 @@ extension Model {
     guard let lesson else { return [] }
     defer { presentation.leaveLessonAnswer() }
     self.lesson?.narrations = lesson.scenario.narrations(for: .webPage)
-    return lesson.reachedStops.indices.filter { lesson.answerLineIndex(ofStop: $0) != nil }.flatMap
-    {
-      revisitStop($0)
-      return takeAnswerStops(titled: nil)
+    var stops: [AnswerStopSummary] = []
+    for index in lesson.reachedStops.indices where lesson.answerLineIndex(ofStop: index) != nil {
+      // A stop whose branch the user has deleted is left out.
+      do throws(InputRefusal) { try revisitStop(index) } catch { continue }
+      stops += takeAnswerStops(titled: nil)
     }
+    return stops
   }
 
   private mutating func takeAnswerStops(titled title: String?) -> [AnswerStopSummary] {

@@ -128,7 +128,9 @@ protocol TabAction: Hashable, Sendable {
 }
 
 extension TabAction {
-  func perform(on model: inout Model) -> UpdateEffect { model.update(Owner.self, perform) }
+  func perform(on model: inout Model) throws(InputRefusal) -> UpdateEffect {
+    try model.withContext { perform(on: &$0.tabs[Owner.self], &$1) }
+  }
 }
 
 /// A type-erased `TabAction`, so that `Action` can hold the action of any tab.

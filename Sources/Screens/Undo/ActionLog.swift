@@ -110,10 +110,6 @@ extension Model {
       isZoomed: display.isZoomed)
   }
 
-  mutating func noteStateBeforeInput() {
-    if !isWorking { actionLog.stateBeforeInput = undoableState }
-  }
-
   /// Notes that the current input has changed the simulation.
   mutating func noteUserAction(named name: String? = nil) {
     actionLog.activity = .action(name: name)

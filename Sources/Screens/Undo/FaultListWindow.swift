@@ -84,10 +84,10 @@ struct FaultListWindow: ListWindow {
 }
 
 extension Model {
-  mutating func listFaults() {
-    guard !faultsToTakeBack.isEmpty else { return showError(noFaultToTakeBackReason) }
+  mutating func listFaults() throws(InputRefusal) {
+    guard !faultsToTakeBack.isEmpty else { throw InputRefusal(noFaultToTakeBackReason) }
     guard !display.isPlainMode else {
-      return showError("`faults` lists them, and `retract` removes one")
+      throw InputRefusal("`faults` lists them, and `retract` removes one")
     }
     window = FaultListWindow(faults: faultsToTakeBack.reversed())
     suspendRun()

@@ -11,24 +11,24 @@ extension Model {
   static let firstQuestionReason: String =
     "this question began the session; `pbftscope resume --list` lists earlier ones"
 
-  mutating func takeBack() -> UpdateEffect {
+  mutating func takeBack() throws(InputRefusal) -> UpdateEffect {
     let question: AskedQuestion? = currentQuestion
     let isExercise: Bool = lesson?.taskStopIndex != nil
     beginUndo()
     if upcomingCommand != nil {
-      beginSearch(.replayWithoutCommand(step: nil))
+      try beginSearch(.replayWithoutCommand(step: nil))
     } else if playback.hasEarlierSession,
       question?.opensSession ?? (lesson != nil || history.faults.isEmpty)
     {
       return .returnToEarlierSession
     } else if question?.opensSession == true {
-      showError(Self.firstQuestionReason)
+      throw InputRefusal(Self.firstQuestionReason)
     } else if let question, question.isTakenBackWhole || isExercise || hasNoFault(question) {
-      takeBack(question)
+      try takeBack(question)
     } else if let fault = faultsToTakeBack.last {
-      beginSearch(.replayWithoutCommand(step: fault.step))
+      try beginSearch(.replayWithoutCommand(step: fault.step))
     } else {
-      showError(noFaultToTakeBackReason)
+      throw InputRefusal(noFaultToTakeBackReason)
     }
     return .none
   }
@@ -38,13 +38,13 @@ extension Model {
   }
 
   /// Returns to the state before a question, on a branch that goes on without it.
-  private mutating func takeBack(_ question: AskedQuestion) {
+  private mutating func takeBack(_ question: AskedQuestion) throws(InputRefusal) {
     let (own, setUp): ([Command], [Command]) = history.commands(of: question)
     let commands: [Command] = own.isEmpty ? setUp : own
     do throws(CommandError) {
       history = try history.forked(
         at: question.start, named: .without(commands.first ?? .step))
-    } catch { return showError(error.description) }
+    } catch { throw InputRefusal(error) }
     selectReplica(question.replica)
     if tab == .viewChange, cursor.sequence != nil, !world.clusterView.isChanging {
       cursor.tab = .cluster

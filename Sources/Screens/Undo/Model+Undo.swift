@@ -5,17 +5,16 @@ internal import Simulation
 
 /// Undoes the user's last command or question, and redoes it.
 extension Model {
-  mutating func undo() -> UpdateEffect {
+  mutating func undo() throws(InputRefusal) -> UpdateEffect {
     guard let target = undoTarget else {
-      showError(nothingToUndoReason)
-      return .none
+      throw InputRefusal(nothingToUndoReason)
     }
     beginUndo()
     switch target {
-    case .nextCommand: beginSearch(.replayWithoutCommand(step: nil))
-    case .action(let entry): undo(entry, upTo: entry.lastStep)
-    case .commands(let start): undoCommands(after: start, upTo: history.step)
-    case .answeredQuestion(let question): undo(question)
+    case .nextCommand: try beginSearch(.replayWithoutCommand(step: nil))
+    case .action(let entry): try undo(entry, upTo: entry.lastStep)
+    case .commands(let start): try undoCommands(after: start, upTo: history.step)
+    case .answeredQuestion(let question): try undo(question)
     case .session: return .returnToEarlierSession
     }
     return .none
@@ -28,16 +27,16 @@ extension Model {
   }
 
   /// The next question should not inherit the replica that the user selected for this one.
-  private mutating func undo(_ question: AskedQuestion) {
+  private mutating func undo(_ question: AskedQuestion) throws(InputRefusal) {
     guard let entry = actionLog.entry(startingAfter: question.followUpStart, in: history) else {
-      undoCommands(after: question.followUpStart, upTo: question.end)
+      try undoCommands(after: question.followUpStart, upTo: question.end)
       return selectReplica(question.replica)
     }
-    undo(entry, upTo: question.end)
+    try undo(entry, upTo: question.end)
     if replica != entry.replicaBeforeSelecting { selectReplica(entry.replicaBeforeSelecting) }
   }
 
-  private mutating func undo(_ entry: ActionLog.Entry, upTo end: Int) {
+  private mutating func undo(_ entry: ActionLog.Entry, upTo end: Int) throws(InputRefusal) {
     let start: Int = entry.firstStep.step - 1
     let earlier: HistoryPosition = entry.before.position
     // An action in the past has left a branch that does not contain it.
@@ -49,19 +48,19 @@ extension Model {
       history.go(to: branch, step: earlier.step)
       notice = Notice("undid \(name)")
     } else {
-      undoCommands(after: start, upTo: end)
+      try undoCommands(after: start, upTo: end)
     }
-    if notice?.isError != true { restoreScreen(entry.before) }
+    restoreScreen(entry.before)
   }
 
   /// Returns to a step, on a new branch that goes on without the commands after it.
-  private mutating func undoCommands(after start: Int, upTo end: Int) {
+  private mutating func undoCommands(after start: Int, upTo end: Int) throws(InputRefusal) {
     let name: String = name(ofCommandsAfter: start, upTo: end)
     let first: Command? = userCommands(after: start, upTo: end).own.first
     do throws(CommandError) {
       history = try history.forked(
         at: start, named: .without(first ?? .step))
-    } catch { return showError(error.description) }
+    } catch { throw InputRefusal(error) }
     // The branch begins with a short wait, in which events of the same instant may have run.
     if history.step > start + 1 { history.seek(start) }
     notice = Notice("undid \(name)")
@@ -126,25 +125,22 @@ extension Model {
   /// Whether `redo` would return to the session that the user has just left.
   package var canReturnToLaterSession: Bool { actionLog.undos.contains { $0.undoneState == nil } }
 
-  /// Returns whether a line is `redo` directly after an undo; at other times, `redo` steps forward.
-  func reversesUndo(_ line: String) -> Bool {
-    actionLog.undos.last?.position == history.position && line.trimmed.lowercased() == "redo"
-  }
+  /// Whether an undo has led to the current step.
+  var canRedo: Bool { actionLog.undos.last?.position == history.position }
 
-  mutating func redo() -> UpdateEffect {
+  mutating func redo() throws(InputRefusal) -> UpdateEffect {
     returnToTab()
     isRunning = false
     guard let undo = actionLog.undos.popLast() else { return .none }
     guard let state = undo.undoneState else { return .returnToLaterSession }
     guard let branch = history.index(ofBranchAt: state.position) else {
-      showError("the branch with the undone command was deleted")
-      return .none
+      throw InputRefusal("the branch with the undone command was deleted")
     }
     let leftBranch: Branch = history.branches[history.branch]
     history.go(to: branch, step: state.position.step)
     // The undo's own branch is of no further use, unless the user has named it or added a note.
     if leftBranch.name == undo.newBranchName, leftBranch.notes.isEmpty {
-      performHistoryCommand(.forget(leftBranch.name))
+      try performHistoryCommand(.forget(leftBranch.name))
     }
     restoreScreen(state)
     notice = Notice("the undo is reversed")

@@ -29,22 +29,26 @@ extension Model {
   ///
   /// `remark` is added to the notice.
   package mutating func setUp(_ session: NewSession, remark: String) {
-    let before: (moment: Moment, world: World) = stateSnapshot
-    defer { refreshDerivedState(before) }
+    change { model in
+      do throws(InputRefusal) { try model.ask(in: session, remark: remark) } catch {
+        model.report(error)
+      }
+    }
+  }
+
+  private mutating func ask(in session: NewSession, remark: String) throws(InputRefusal) {
     playback.hasEarlierSession = true
     let hints: String = "\(hint(.outcome)); \(hint(.earlierSession))\(remark)"
     var question: AskedQuestion
     switch session {
     case .cluster(_, let plan):
-      guard let performed = perform(plan) else { return }
-      question = performed
+      question = try history.perform(plan, at: cursor.replica)
       playback.hasOwnWork = !plan.ownIndices.isEmpty
       let warning: String = plan.remark.map { "; " + $0 } ?? ""
       let commands: String = plan.commands.isEmpty ? "" : " (commands: \(plan.commands.summary))"
       showNotice("this is a new cluster\(warning); \(hints)\(commands)")
     case .moreClients(let configuration, let plan, let replica, let sequence):
-      guard let performed = perform(plan) else { return }
-      question = performed
+      question = try history.perform(plan, at: cursor.replica)
       playback.hasOwnWork = true
       cursor.select(replica)
       cursor.sequence = sequence

@@ -1,3 +1,4 @@
+internal import PBFT
 internal import Language
 internal import Simulation
 
@@ -15,4 +16,36 @@ package struct PlannedQuestion: Hashable, Sendable {
 
   var ownCommands: [Command] { ownIndices.sorted().map { commands[$0] } }
   var setUp: [Command] { commands.indices.filter { !ownIndices.contains($0) }.map { commands[$0] } }
+}
+
+extension History {
+  /// Gives a plan's commands and returns the question to record; if one is rejected, none is given.
+  mutating func perform(_ plan: PlannedQuestion, at replica: ReplicaID) throws(InputRefusal)
+    -> AskedQuestion
+  {
+    var copy = self
+    var setUp: [ClosedRange<Int>] = []
+    for (index, command) in plan.commands.enumerated() {
+      var first: Int = copy.step + 1
+      // The plan was tried without the breakpoints and the commands that lie ahead.
+      var operation: ResumableOperation = ResumableOperation(
+        command, ignoring: copy.breakpoints, onOwnWay: true)
+      do throws(CommandError) { try operation.finish(in: &copy) } catch {
+        throw InputRefusal(error)
+      }
+      guard !plan.ownIndices.contains(index), first <= copy.step else { continue }
+      if setUp.last?.upperBound == first - 1 { first = setUp.removeLast().lowerBound }
+      setUp.append(first...copy.step)
+    }
+    // If a longer question begins with the same commands, its others must not be replayed.
+    if copy.latestQuestion?.end ?? 0 > copy.step {
+      copy = (try? copy.forked(at: copy.step, named: nil)) ?? copy
+    }
+    var question: AskedQuestion = AskedQuestion(
+      plan.parts, after: step, upTo: copy.step, at: replica)
+    (question.setUp, question.settings) = (setUp, plan.settings.map(\.keyword))
+    question.client = plan.ownCommands.compactMap(\.affectedClient).first
+    self = copy
+    return question
+  }
 }

@@ -43,11 +43,14 @@ extension EventLoop {
     let shownID: Int? = model.teachingAids.shownEntry?.id
     let place: LessonPlace = model.lessonPlace
     guard let path = model.pathToReload, let run = open(path), run.session == nil else { return }
-    if run.lecture != nil, let shownID {
-      openPart(at: PartList.Place(model.parts.counterpart(of: shownID, in: earlier).id, at: place))
-    } else {
-      model.go(to: place)
-    }
-    model.confirmReload()
+    do throws(InputRefusal) {
+      if run.lecture != nil, let shownID {
+        openPart(
+          at: PartList.Place(model.parts.counterpart(of: shownID, in: earlier).id, at: place))
+      } else {
+        try model.go(to: place)
+      }
+      try model.confirmReload()
+    } catch { model.report(error) }
   }
 }

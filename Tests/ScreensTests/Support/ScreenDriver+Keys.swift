@@ -68,7 +68,7 @@ extension ScreenDriver {
   var viewChangeDetails: String {
     var driver = self
     if model.tab != .viewChange { driver.type("V") }
-    _ = ViewChangeAction.showDetails.perform(on: &driver.model)
+    driver.model.update(ViewChangeTab.self, ViewChangeAction.showDetails.perform)
     return driver.wholeWindowText
   }
 

@@ -37,7 +37,7 @@ import Testing
         count += 1
         var driver = start
         if plan.effect == .none {
-          driver.model.ask(plan.question)
+          try driver.model.give(.question(plan.question))
         } else {
           try driver.perform(plan.effect)
         }

@@ -86,7 +86,8 @@ import Testing
     for _ in 0..<100 {
       let text = wordings.expand("LINE")
       var prompt = start
-      let effect = prompt.model.submitToPrompt(text) { _ in }
+      prompt.model.openPrompt(text)
+      let effect = prompt.press(.enter)
       let commands = prompt.model.history.recordedCommands(
         after: start.model.history.step, upTo: prompt.model.history.step
       ).map(\.command)

@@ -101,7 +101,7 @@ struct LadderFilterWindow: ListWindow {
         filter.view = newValue.value.map { View($0 % viewsPerEpoch, in: $0 / viewsPerEpoch) }
       }
     }
-    if filter == self.filter, context.notice == nil {
+    if filter == self.filter, context.refusal == nil {
       context.showError("the filter already has this setting")
     }
     context.request(.action(.onTab(LadderAction.setFilter(filter))))

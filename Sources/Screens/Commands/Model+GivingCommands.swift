@@ -1,0 +1,91 @@
+internal import Search
+internal import Language
+internal import PBFT
+internal import Scenarios
+internal import Simulation
+
+/// The one way in for a user's command.
+extension Model {
+  /// Applies all of a user's commands or none, records them, and sets the notice.
+  ///
+  /// A long command goes on as pending work, whose completion calls `finish`.
+  mutating func give(_ input: UserCommand) throws(InputRefusal) {
+    if case .question(let plan) = input, let step = plan.joinsQuestionAt { history.seek(step) }
+    if let command = input.commandToPlan, try setUpLogs(for: command) { return }
+    let started = StartedCommand(
+      input: input, start: WorkStart(history), remark: remark(before: input))
+    switch input {
+    case .typed(let commands) where commands.count == 1:
+      try begin(typed: PendingWork(started, in: history))
+    case .chosen(let commands, _) where commands.count == 1:
+      try runToCompletion(PendingWork(started, in: history))
+    case .typed(let commands), .chosen(let commands, _):
+      var copy = self
+      for command in commands {
+        try copy.give(input.isTyped ? .typed([command]) : .chosen([command]))
+      }
+      self = copy
+      // Each of the commands has already added itself to the question.
+      finish(started, asking: nil)
+    case .question(let plan):
+      finish(started, asking: try history.perform(plan, at: replica))
+      returnToTab()
+    case .setUp(let setUp):
+      let question = try history.perform(setUp.plan, at: replica)
+      isRunning = false
+      finish(started, asking: question)
+      returnToTab()
+      showRound(of: setUp)
+    }
+  }
+
+  /// Finishes a single command, which has run as pending work.
+  mutating func finish(_ started: StartedCommand) {
+    let command = started.input.commands[0]
+    let onlyPassesTime = command.role == .neither && !command.isWorkload
+    var question = AskedQuestion(
+      command.isWorkload ? [] : [QuestionPart(command)], after: started.start.step,
+      upTo: history.step, at: replica)
+    question.client = command.affectedClient
+    finish(started, asking: onlyPassesTime ? nil : question)
+  }
+
+  /// Records a command that has been applied, for undo and for the question, and reports it.
+  private mutating func finish(_ started: StartedCommand, asking question: AskedQuestion?) {
+    playback.undoLog.record(from: started.start.step, in: history)
+    if let question { record(question, of: started.input) }
+    notice = notice(after: started)
+    pauseIfCommandsStopRun(after: started.start.step)
+    for command in started.input.commands { leaveTour(unlessItExpects: command) }
+  }
+
+  private mutating func record(_ question: AskedQuestion, of input: UserCommand) {
+    var question = question
+    var actionName: String?
+    switch input {
+    case .chosen(let commands, _), .typed(let commands):
+      let isFollowUp = !commands[0].isFault || choosesViewChange(commands[0])
+      history.ask(question, isRequestOrRepair: isFollowUp, since: stepOfLatestStop)
+    case .question(let plan):
+      // A single fault can be taken back like any other.
+      question.isTakenBackWhole = history.faults.last?.commands != plan.commands
+      // An entry that only sends requests is a question of its own.
+      let isRepair = !plan.commands.contains { $0.isFault || $0.isWorkload }
+      let isFollowUp = isRepair || plan.joinsQuestionAt != nil
+      history.ask(question, isRequestOrRepair: isFollowUp, since: stepOfLatestStop)
+    case .setUp(let setUp):
+      question.isTakenBackWhole = true
+      history.store(question)
+      if setUp.isChoice { actionName = setUp.words }
+    }
+    noteUserAction(named: actionName)
+  }
+
+  /// Choosing the VIEW-CHANGEs belongs to the question that has begun the view change.
+  private func choosesViewChange(_ command: Command) -> Bool {
+    guard command.reference != nil, tab == .viewChange, let latest = history.latestQuestion else {
+      return false
+    }
+    return latest.isTakenBackWhole && !latest.isAnswered
+  }
+}

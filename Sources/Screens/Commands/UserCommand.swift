@@ -1,0 +1,37 @@
+internal import PBFT
+internal import Simulation
+
+/// What a key, a menu, the prompt or a pipe asks of the simulation, for `Model.give`.
+indirect enum UserCommand: Sendable {
+  /// The commands of a key or a window, and what the notice says about their effect.
+  case chosen([Command], explanation: String? = nil)
+  /// The commands of one line; a single one may run for long, and can be interrupted.
+  case typed([Command])
+  /// An entry of the What if menu.
+  case question(PlannedQuestion)
+  case setUp(LogSetUp)
+
+  var commands: [Command] {
+    switch self {
+    case .chosen(let commands, _), .typed(let commands): commands
+    case .question(let plan): plan.commands
+    case .setUp(let setUp): setUp.commands
+    }
+  }
+
+  var isTyped: Bool { if case .typed = self { true } else { false } }
+
+  /// The one `advance` or `end-view` that it consists of, whose deliveries are yet to be worked out.
+  var commandToPlan: Command? {
+    if case .setUp = self { return nil }
+    return commands.count == 1 && commands[0].isPlanned ? commands[0] : nil
+  }
+}
+
+/// A user's command that has begun, with what must be known of the state before it.
+struct StartedCommand: Sendable {
+  let input: UserCommand
+  let start: WorkStart
+  /// A warning or an explanation for the notice.
+  let remark: String?
+}
