@@ -1,5 +1,5 @@
-internal import Language
 internal import PromptLanguage
+internal import Language
 
 /// Implements `help TOPIC`, where the topic is a command, a command alias or the name of a key
 /// binding.

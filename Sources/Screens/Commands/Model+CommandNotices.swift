@@ -1,6 +1,5 @@
-internal import Language
-internal import PBFT
 internal import Scenarios
+internal import Language
 internal import Simulation
 
 /// Chooses the notice after a user's command, wherever the command came from.

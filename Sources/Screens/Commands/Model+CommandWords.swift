@@ -1,9 +1,9 @@
+internal import Simulation
 internal import Scenarios
 internal import Cells
 internal import Language
 internal import PBFT
 internal import PromptLanguage
-internal import Simulation
 
 /// Carries out a `CommandWord`, for plain mode and for the screen's prompt.
 extension Model {

@@ -1,8 +1,8 @@
+internal import Scenarios
 internal import Cells
 internal import Language
 internal import PBFT
 internal import PromptLanguage
-internal import Scenarios
 internal import Simulation
 
 /// Carries out parsed commands, for the prompt and for plain mode.
@@ -92,7 +92,7 @@ extension Model {
 /// Executes the prompt commands that control the display and the program, rather than the
 /// simulation.
 extension Model {
-  mutating func execute(_ command: ScreenCommand) throws(InputRefusal) -> UpdateEffect {
+  private mutating func execute(_ command: ScreenCommand) throws(InputRefusal) -> UpdateEffect {
     switch command {
     case .help(let topic): return try showHelp(on: topic)
     case .withoutArguments(let simpleCommand): return try execute(simpleCommand)
@@ -163,14 +163,14 @@ extension Model {
   }
 
   /// Closes the prompt, and selects a replica.
-  mutating func select(_ replica: ReplicaID) {
+  private mutating func select(_ replica: ReplicaID) {
     returnToTab()
     selectReplica(replica)
   }
 
   /// Closes the prompt and switches to a tab, or shows an error if the tab or the selected message
   /// is unavailable.
-  mutating func switchTab(to tabSelection: TabSelection) throws(InputRefusal) {
+  private mutating func switchTab(to tabSelection: TabSelection) throws(InputRefusal) {
     if case .message(let reference?) = tabSelection,
       let reason = HighlightTarget.message(reference).whyMissing(in: world)
     {

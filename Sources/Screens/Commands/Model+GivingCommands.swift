@@ -1,7 +1,6 @@
-internal import Search
-internal import Language
-internal import PBFT
 internal import Scenarios
+internal import Language
+internal import Search
 internal import Simulation
 
 /// The one way in for a user's command.

@@ -1,9 +1,7 @@
-internal import Cells
-internal import Language
-internal import PBFT
-internal import PromptLanguage
-internal import Scenarios
 internal import Simulation
+internal import Scenarios
+internal import Language
+internal import PromptLanguage
 
 /// Finds out what a line at the screen's prompt means.
 extension Model {

@@ -1,6 +1,4 @@
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Sends requests, one at a time or as traffic.

@@ -1,4 +1,3 @@
-internal import PBFT
 internal import Simulation
 
 /// What a key, a menu, the prompt or a pipe asks of the simulation, for `Model.give`.

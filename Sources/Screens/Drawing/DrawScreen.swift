@@ -86,18 +86,6 @@ package let minimumScreenSize = Size(columns: 60, rows: 18)
 /// with a 28-point font.
 package let minimumBigModeSize = Size(columns: 44, rows: 16)
 
-extension Model {
-  /// The screen component that describes the current step in words.
-  var commentary: CommentaryDrawing { CommentaryDrawing(scene: Scene(self), notice: notice) }
-
-  /// Returns a copy of the model with this screen size.
-  func resized(to size: Size) -> Model {
-    var model = self
-    model.display.size = size
-    return model
-  }
-}
-
 private func drawTooSmallMessage(_ buffer: inout CellBuffer, _ model: Model) {
   let (size, minimum) = (buffer.size, minimumBigModeSize)
   let lines = [

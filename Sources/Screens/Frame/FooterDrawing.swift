@@ -1,6 +1,5 @@
-internal import Cells
 internal import Scenarios
-internal import Simulation
+internal import Cells
 
 /// Draws the bottom row of the screen, which shows hints for the most useful keys.
 struct FooterDrawing: ClickableDrawing {

@@ -1,5 +1,3 @@
-internal import Simulation
-
 /// The one text that stands below the picture.
 enum MainText {
   /// The last event, and what the cluster is waiting for.

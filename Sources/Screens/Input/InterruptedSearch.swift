@@ -19,16 +19,3 @@ struct InterruptedSearch: Sendable {
     return longer
   }
 }
-
-extension Model {
-  /// Returns to the list if `key` continues a word, so that the word's letters inject no faults.
-  mutating func resumeSearch(with key: Key) -> Bool {
-    defer { interruptedSearch = nil }
-    guard tabTakesKeys, let search = interruptedSearch, let filter = search.continued(with: key),
-      tab == search.tab || activeFilter == nil
-    else { return false }
-    cursor.tab = search.tab
-    updateTabs { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
-    return true
-  }
-}

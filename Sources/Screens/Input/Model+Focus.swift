@@ -1,5 +1,5 @@
-internal import PBFT
 internal import Simulation
+internal import PBFT
 
 /// Methods that change which replica or message is selected.
 extension Model {

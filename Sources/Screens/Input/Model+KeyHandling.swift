@@ -1,8 +1,7 @@
+internal import Simulation
 internal import Cells
 internal import Language
 internal import PBFT
-internal import Scenarios
-internal import Simulation
 
 extension Model {
   /// In a line of text, Shift makes no difference to an arrow.

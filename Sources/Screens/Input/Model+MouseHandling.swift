@@ -1,6 +1,5 @@
-internal import Cells
-internal import PBFT
 internal import Simulation
+internal import Cells
 
 /// Handles mouse input.
 extension Model {
@@ -22,7 +21,7 @@ extension Model {
   }
 
   /// Handles a left click at a screen position.
-  mutating func click(_ position: Position) throws(InputRefusal) -> UpdateEffect {
+  private mutating func click(_ position: Position) throws(InputRefusal) -> UpdateEffect {
     notice = nil
     lesson?.restartConfirmation = nil
     switch target(at: position) {

@@ -93,14 +93,3 @@ extension SharedState {
     return display.isPlainMode ? hint.plainModeText : hint.fullScreenText(keys)
   }
 }
-
-extension Model {
-  /// The hint that tells the user how to reach another branch of the simulation's history.
-  ///
-  /// The usual shortcut is `o`. A search field would treat that letter as text, so on a tab with a
-  /// search field the hint suggests `T`.
-  var otherBranchesHint: String {
-    tabs[tab].searchFilter != nil && !display.isPlainMode
-      ? "press \(keys.name(of: .showTab(.timeline))) to list both" : hint(.otherBranches)
-  }
-}

@@ -1,5 +1,5 @@
-internal import Cells
 internal import Language
+internal import Cells
 
 /// The search text that filters a list as the user types.
 package struct SearchFilter: Hashable, Sendable {
@@ -91,59 +91,6 @@ package struct SearchFilter: Hashable, Sendable {
     return switch Unicode.Scalar(byte) {
     case "a"..."z", "0"..."9", ".": true
     default: false
-    }
-  }
-}
-
-extension Model {
-  /// The filter that receives typed letters; nil if letters act as shortcuts.
-  var activeFilter: SearchFilter? { tabTakesKeys ? tabs[tab].searchFilter : window?.search }
-
-  /// Applies a key press to the search filter of the open window or the current tab.
-  ///
-  /// Returns false if the key is not search input and must be handled as a shortcut.
-  mutating func typeIntoFilter(_ key: Key) throws(InputRefusal) -> Bool {
-    if resumeSearch(with: key) { return true }
-    guard let filter = activeFilter?.applying(key) else { return false }
-    // If the user has rebound a letter key to Up or Down, that key moves the selection instead of
-    // starting a search.
-    if activeFilter?.isEmpty == true, [.up, .down].contains(keys.defaultKey(key)) { return false }
-    // The user's own binding of a Ctrl key comes before its use for editing.
-    if case .control = key, key != .control("u"), keys.isRebound(key) { return false }
-    let isUnchanged: Bool = filter == activeFilter
-    if window != nil {
-      guard window?.setSearchFilter(filter, after: key) == true else { return false }
-      if isUnchanged { throw InputRefusal(Self.unchangedSearchReason) }
-      return true
-    }
-    if case .character(let character) = key, character.isUppercase, !typesCapital(key) {
-      if activeFilter?.text.last?.isLetter != true {
-        interruptedSearch = InterruptedSearch(tab: tab, filter: filter)
-      }
-      return false
-    }
-    updateTabs { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
-    if isUnchanged { throw InputRefusal(Self.unchangedSearchReason) }
-    return true
-  }
-
-  private static let unchangedSearchReason: String = "the search text ends here"
-}
-
-extension Model {
-  /// Returns whether a capital is search text instead of a shortcut.
-  ///
-  /// A question cannot start with a capital that switches tabs. `M`, as in `MAC`, is an exception,
-  /// because a list of demos has no message to inspect.
-  func typesCapital(_ key: Key) -> Bool {
-    guard let filter = activeFilter else { return false }
-    return switch keys.action(for: key, on: tab) {
-    // These would move the run at the first letter of a word such as "Prepare" or "One".
-    case .runFromStart, .outcome: true
-    case _ where !filter.acceptsSentences: false
-    case .showTab(let tab): !filter.isEmpty || tab == .message
-    case .exercises: !filter.isEmpty
-    default: true
     }
   }
 }

@@ -1,5 +1,4 @@
 internal import Language
-internal import PBFT
 package import Scenarios
 internal import Simulation
 

@@ -1,8 +1,5 @@
-internal import PBFT
-internal import Cells
 internal import Language
 package import Scenarios
-internal import Simulation
 
 extension SharedState {
   package var parts: PartList { scenarioLibrary.parts }

@@ -38,26 +38,3 @@ struct QuizSession: Sendable {
         guess: submittedAnswer, solution: submittedAnswer == nil ? nil : currentQuestion.solution))
   }
 }
-
-extension Model {
-  /// Asks a quiz question about the current simulation state.
-  ///
-  /// If a question is still unanswered, this opens the answer prompt instead.
-  mutating func askQuestionOrPromptForAnswer() throws(InputRefusal) {
-    if let activeQuestion, !activeQuestion.isRevealed {
-      return openPrompt("answer ")
-    }
-    if let unavailableReason = Quiz.unavailableReason(in: world) {
-      throw InputRefusal(unavailableReason)
-    }
-    // Seed with the step number, so that a quiz started at a given step is reproducible.
-    var session = teachingAids.quizSession ?? QuizSession(seed: UInt64(history.step), about: world)
-    let hasQuestion =
-      teachingAids.quizSession == nil
-      ? session != nil : session?.moveToNextQuestion(about: world) == true
-    teachingAids.quizSession = session
-    if !hasQuestion {
-      throw InputRefusal("there are no quiz questions about this step; \(hint(.continueStepping))")
-    }
-  }
-}

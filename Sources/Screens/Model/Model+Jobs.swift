@@ -1,8 +1,7 @@
-internal import Language
-package import PBFT
 internal import Scenarios
+internal import Language
 internal import Search
-internal import Simulation
+package import PBFT
 
 /// Runs the search or the outcome that the user waits for.
 ///
@@ -48,7 +47,7 @@ extension Model {
     workQueue.search?.progressText ?? workQueue.outcome?.progressText
   }
 
-  mutating func showJobProgress() {
+  private mutating func showJobProgress() {
     workQueue.progress = jobProgressText.map { Notice("\($0); Esc stops") }
   }
 

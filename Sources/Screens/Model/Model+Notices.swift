@@ -1,5 +1,3 @@
-internal import Language
-
 /// Shows notices, refusals and reports.
 extension Model {
   /// Shows why an input was refused, at the prompt if that is still open, and ends any pasted lines.

@@ -1,7 +1,7 @@
 internal import Scenarios
-internal import Cells
-internal import Evidence
 internal import Language
+internal import Evidence
+internal import Cells
 internal import PBFT
 internal import Simulation
 
@@ -162,6 +162,15 @@ extension Model {
     let size: Size = display.size.isEmpty ? Size(columns: 80, rows: 24) : display.size
     let timelineRow: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
     return timelineRow.timelineBar(timelineRow.timelineRowLayout(ScreenLayout(size).timeline).bar)
+  }
+
+  /// The hint that tells the user how to reach another branch of the simulation's history.
+  ///
+  /// The usual shortcut is `o`. A search field would treat that letter as text, so on a tab with a
+  /// search field the hint suggests `T`.
+  var otherBranchesHint: String {
+    tabs[tab].searchFilter != nil && !display.isPlainMode
+      ? "press \(keys.name(of: .showTab(.timeline))) to list both" : hint(.otherBranches)
   }
 }
 

@@ -1,7 +1,6 @@
-package import Cells
-internal import Evidence
-internal import Language
 internal import Scenarios
+internal import Language
+package import Cells
 internal import Simulation
 
 /// Takes each input, and afterwards brings the state that is derived from the rest up to date.

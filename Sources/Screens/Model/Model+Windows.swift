@@ -1,8 +1,7 @@
+internal import Language
 internal import Cells
 internal import Evidence
-internal import Language
 internal import PBFT
-internal import Search
 internal import Simulation
 
 /// The prompt or window that is drawn over the current tab.

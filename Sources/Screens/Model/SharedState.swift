@@ -1,5 +1,5 @@
-internal import Explanations
 internal import Language
+internal import Explanations
 package import PBFT
 internal import Scenarios
 package import Simulation

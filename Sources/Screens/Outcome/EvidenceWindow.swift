@@ -1,7 +1,5 @@
-internal import Cells
-internal import Evidence
 internal import Language
-internal import Simulation
+internal import Cells
 
 /// Shows the evidence for the open outcome, whose keys keep working.
 struct EvidenceWindow: ScrollingWindow {

@@ -1,7 +1,5 @@
 internal import Cells
 internal import Evidence
-internal import Language
-internal import PBFT
 internal import Scenarios
 internal import Simulation
 

@@ -1,5 +1,5 @@
-internal import Cells
 internal import Simulation
+internal import Cells
 
 /// An outcome that is on the screen, as a caption (`OutcomeCaption`) that covers nothing.
 struct OpenOutcome: Sendable {

@@ -1,10 +1,9 @@
-internal import Cells
-internal import Evidence
-internal import Explanations
 internal import Language
-internal import PBFT
 internal import PromptLanguage
-internal import Scenarios
+internal import PBFT
+internal import Explanations
+internal import Cells
+internal import Language
 internal import Simulation
 
 /// Plain mode, the line-based interface, which reads one line and prints lines in reply.

@@ -1,9 +1,6 @@
 internal import Cells
 internal import Language
-internal import PBFT
 internal import PromptLanguage
-internal import Scenarios
-internal import Simulation
 
 /// Writes plain mode's `help`.
 extension Model {

@@ -1,10 +1,7 @@
 internal import Cells
-internal import Evidence
-internal import Explanations
 internal import Language
-internal import PBFT
 internal import Scenarios
-internal import Simulation
+internal import PBFT
 
 /// Prints a lesson's stops in plain mode.
 extension Model {

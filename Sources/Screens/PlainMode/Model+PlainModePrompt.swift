@@ -1,8 +1,8 @@
+internal import Scenarios
 internal import PBFT
 internal import Cells
 internal import Language
 internal import PromptLanguage
-internal import Scenarios
 internal import Simulation
 
 /// Executes the command language in plain mode, and prints what each command has done.

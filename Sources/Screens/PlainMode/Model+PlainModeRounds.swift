@@ -1,4 +1,3 @@
-internal import Language
 internal import PBFT
 internal import Simulation
 

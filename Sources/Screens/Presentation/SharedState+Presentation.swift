@@ -1,5 +1,5 @@
-package import Scenarios
 internal import Simulation
+package import Scenarios
 
 /// Reads what is presented at the current step.
 extension SharedState {

@@ -1,7 +1,4 @@
-internal import Language
-internal import PBFT
 internal import Scenarios
-internal import Search
 internal import Simulation
 
 /// Plays the answer to a question with the keys of a lesson.

@@ -1,5 +1,4 @@
 internal import Explanations
-internal import Language
 internal import PBFT
 internal import Simulation
 
@@ -78,22 +77,5 @@ extension World {
     return Narrator(self).clauses(events).map {
       asSentence("at \(time.roundedSecondsText) s: \($0)")
     }
-  }
-}
-
-extension Model {
-  mutating func advanceHeadline() {
-    // At the highest speed a round lasts less than a frame.
-    let byRounds: Bool = world.loadInterval == nil && preferences.speed != .fastest
-    playback.headline?.advance(in: history, byRounds: byRounds)
-  }
-
-  /// Starts the headline with the run, and again after each of the user's commands.
-  mutating func refreshHeadline() {
-    let isCurrent: Bool = playback.headline?.position == history.moment
-    guard playback.direction != .forwards || !isCurrent else { return }
-    playback.headline = nil
-    guard playback.direction == .forwards else { return }
-    playback.headline = RunHeadline(commentary.headlineTexts, in: history)
   }
 }

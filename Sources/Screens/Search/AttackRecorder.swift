@@ -1,5 +1,4 @@
 internal import AttackExplanations
-internal import Explanations
 internal import Search
 internal import Simulation
 

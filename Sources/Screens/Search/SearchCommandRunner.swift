@@ -1,6 +1,5 @@
 internal import AttackExplanations
 internal import Evidence
-internal import Explanations
 internal import Language
 internal import PBFT
 internal import Search

@@ -1,6 +1,4 @@
-internal import Evidence
 internal import Explanations
-internal import Language
 internal import PBFT
 internal import Scenarios
 internal import Simulation

@@ -1,6 +1,6 @@
+internal import Language
 package import Cells
 package import Explanations
-internal import Language
 internal import Scenarios
 package import Simulation
 
@@ -25,19 +25,6 @@ extension Model {
     return comparesProtocols
       ? CompareDrawing(scene: Scene(model), tab: tabs[CompareTab.self]).comparedScenes
       : [Scene(model)]
-  }
-
-  /// Plays the whole lesson and returns its error messages.
-  ///
-  /// Playback resumes after an error, unless the lesson is stuck: the failed attempt reached no new
-  /// lesson stop (a point where the lesson waits for the user).
-  package mutating func playWholeLesson() -> [String] {
-    var problems: [String] = []
-    while let lessonStopCountBefore = lesson?.reachedStops.count, let problem = playLesson() {
-      problems.append(problem)
-      if lesson?.reachedStops.count == lessonStopCountBefore { break }
-    }
-    return problems
   }
 
   /// Moves to the given branch and step, without preparing the tabs for drawing.

@@ -82,14 +82,3 @@ struct FaultListWindow: ListWindow {
       maxDetailRows: 3)
   }
 }
-
-extension Model {
-  mutating func listFaults() throws(InputRefusal) {
-    guard !faultsToTakeBack.isEmpty else { throw InputRefusal(noFaultToTakeBackReason) }
-    guard !display.isPlainMode else {
-      throw InputRefusal("`faults` lists them, and `retract` removes one")
-    }
-    window = FaultListWindow(faults: faultsToTakeBack.reversed())
-    suspendRun()
-  }
-}

@@ -1,5 +1,4 @@
 internal import Cells
-internal import Language
 package import Simulation
 
 /// Starts over, and moves between this session and the ones that the program still holds.

@@ -1,5 +1,4 @@
 internal import Language
-internal import PBFT
 internal import Search
 internal import Simulation
 

@@ -1,6 +1,4 @@
 internal import Language
-internal import PBFT
-internal import Search
 internal import Simulation
 
 /// Undoes the user's last command or question, and redoes it.
@@ -145,5 +143,14 @@ extension Model {
     restoreScreen(state)
     notice = Notice("the undo is reversed")
     return .none
+  }
+
+  mutating func listFaults() throws(InputRefusal) {
+    guard !faultsToTakeBack.isEmpty else { throw InputRefusal(noFaultToTakeBackReason) }
+    guard !display.isPlainMode else {
+      throw InputRefusal("`faults` lists them, and `retract` removes one")
+    }
+    window = FaultListWindow(faults: faultsToTakeBack.reversed())
+    suspendRun()
   }
 }

@@ -1,6 +1,5 @@
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// The items that change the protocol itself: its rules, and the cluster's size and settings.

@@ -1,7 +1,3 @@
-internal import Language
-internal import PBFT
-internal import Scenarios
-internal import Search
 internal import Simulation
 
 /// Asks "what if", from the menu or in typed words.

@@ -1,4 +1,3 @@
-internal import Cells
 internal import Language
 package import PBFT
 package import Simulation
@@ -20,50 +19,5 @@ package enum NewSession: Hashable, Sendable {
     self = .cluster(
       configuration,
       PlannedQuestion(parts: [QuestionPart(settings, of: configuration)], settings: settings))
-  }
-}
-
-/// Enters the session of such a question.
-extension Model {
-  /// Sets the question up in the session that has just been opened for it.
-  ///
-  /// `remark` is added to the notice.
-  package mutating func setUp(_ session: NewSession, remark: String) {
-    change { model in
-      do throws(InputRefusal) { try model.ask(in: session, remark: remark) } catch {
-        model.report(error)
-      }
-    }
-  }
-
-  private mutating func ask(in session: NewSession, remark: String) throws(InputRefusal) {
-    playback.hasEarlierSession = true
-    let hints: String = "\(hint(.outcome)); \(hint(.earlierSession))\(remark)"
-    var question: AskedQuestion
-    switch session {
-    case .cluster(_, let plan):
-      question = try history.perform(plan, at: cursor.replica)
-      playback.hasOwnWork = !plan.ownIndices.isEmpty
-      let warning: String = plan.remark.map { "; " + $0 } ?? ""
-      let commands: String = plan.commands.isEmpty ? "" : " (commands: \(plan.commands.summary))"
-      showNotice("this is a new cluster\(warning); \(hints)\(commands)")
-    case .moreClients(let configuration, let plan, let replica, let sequence):
-      question = try history.perform(plan, at: cursor.replica)
-      playback.hasOwnWork = true
-      cursor.select(replica)
-      cursor.sequence = sequence
-      actionLog.replicaBeforeSelecting = replica
-      showNotice(
-        "the logs are set up again, with \(configuration.clientCount) clients; "
-          + "\(hint(.earlierSession))\(remark)")
-    case .demo(_, let part):
-      // With the demo's commands recorded ahead, a step or the outcome replays them.
-      skipToLastStop()
-      question = AskedQuestion([part], after: 0, upTo: history.step, at: replica)
-      history.seek(0)
-      showNotice("this is the start of the rule's demo; \(hints)")
-    }
-    (question.start, question.followUpStart, question.opensSession) = (0, 0, true)
-    history.store(question)
   }
 }

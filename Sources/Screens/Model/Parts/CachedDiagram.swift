@@ -1,5 +1,4 @@
 internal import Evidence
-internal import PBFT
 internal import Simulation
 
 /// The diagram of the followed request, which all frames of an animation share.
@@ -19,15 +18,5 @@ extension DiagramDrawing {
     let key: (Int, Int, RequestName) = (history.branches[history.branch].id, history.step, request)
     if let cached = scene.historyCache.diagram, cached.key == key { return cached }
     return CachedDiagram(key: key, diagram: log.wholeDiagram(of: request, in: world))
-  }
-}
-
-extension Model {
-  /// Without a terminal, most states are never drawn, so the diagram is left to the frame.
-  mutating func refreshDiagram() {
-    let isNeeded: Bool =
-      workQueue.runsWorkInSlices
-      && (tab == .diagram || tab == .cluster && !display.isBigMode && !display.isZoomed)
-    historyCache.diagram = isNeeded ? DiagramDrawing(scene: Scene(self)).wholeDiagram : nil
   }
 }

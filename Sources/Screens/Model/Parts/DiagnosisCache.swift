@@ -1,6 +1,6 @@
+internal import Simulation
 internal import Evidence
 internal import PBFT
-internal import Simulation
 
 /// The diagnoses on the screen, whose trial runs continue between frames.
 struct DiagnosisCache: Sendable {
@@ -53,25 +53,6 @@ struct DiagnosisCache: Sendable {
   }
 
   mutating func removeAll() { diagnoses = [] }
-}
-
-extension Model {
-  /// Whether ticks do nothing but continue trial runs, which change the screen only when they end.
-  package var isOnlyLookingAhead: Bool {
-    (historyCache.diagnoses.isLookingAhead || isSearchingForCauses) && !isRunning && !isWorking
-      && playback.stepAnimation == nil
-      && historyCache.scannedUpToStep == nil && !tabs[tab].isScanningHistory
-  }
-
-  /// Without a terminal, most states are never drawn, so the overview is left to the frame.
-  package mutating func refreshDiagnoses() {
-    var cache: DiagnosisCache = historyCache.diagnoses
-    let subjects: [Diagnosis.Subject?] = [
-      workQueue.runsWorkInSlices ? .overview : nil, window?.diagnosisSubject(in: Scene(self)),
-    ]
-    cache.update(subjects.compactMap(\.self), from: self)
-    historyCache.diagnoses = cache
-  }
 }
 
 extension Scene {
