@@ -26,6 +26,7 @@ enum CommandWord: String, CaseIterable {
   struct Entry {
     let name: String
     let usagePattern: String
+    var takesArguments: Bool = true
     /// What the word does in plain mode.
     let explanation: String
     let onScreen: ScreenUse
@@ -119,6 +120,8 @@ enum CommandWord: String, CaseIterable {
     return first.map(\.entry) + reports + listed.dropFirst(first.count).map(\.entry)
   }
 
+  static func entry(named name: String) -> Entry? { entries.first { $0.name == name } }
+
   /// On the screen, any other report opens its tab or shows its lines in a window.
   private static let reportsThatDiffer: [String: String] = [
     "faults": "opens the What if menu",
@@ -131,7 +134,8 @@ enum CommandWord: String, CaseIterable {
   {
     let pattern = arguments.map { "\(rawValue) \($0)" } ?? rawValue
     return Entry(
-      name: rawValue, usagePattern: pattern, explanation: explanation, onScreen: onScreen)
+      name: rawValue, usagePattern: pattern, takesArguments: arguments != nil,
+      explanation: explanation, onScreen: onScreen)
   }
 
   /// Parses the words of an input line; returns nil if they match none of these commands.

@@ -1,5 +1,5 @@
-internal import PromptLanguage
 internal import Language
+internal import PromptLanguage
 
 /// Implements `help TOPIC`, where the topic is a command, a command alias or the name of a key
 /// binding.
@@ -11,13 +11,21 @@ extension Model {
       )
       return try closePromptAndPerform(.help)
     }
-    let word = CommandWord.entries.first { $0.name == topic.lowercased() }
-    guard var lines = help(on: topic) ?? word.map({ [$0.helpLine] }) else {
-      throw InputRefusal.line(noHelpMessage(on: topic))
+    guard let lines = helpOnScreen(on: topic.lowercased()) else {
+      throw .line(noHelpMessage(on: topic))
     }
-    if let difference = word?.difference { lines.append(difference) }
     window = TextWindow(title: "help \(topic)", lines: lines)
     return .none
+  }
+
+  /// For a word that differs between the front ends, the help gives both meanings.
+  private func helpOnScreen(on topic: String) -> [String]? {
+    guard let word = CommandWord.entry(named: topic) else { return help(on: topic) }
+    guard let difference = word.difference else { return help(on: topic) ?? [word.helpLine] }
+    // Leave out the help of a similar command, such as that of `play` for `start`.
+    let findsOtherCommand = CommandGuide(meaning: topic).map { $0.name != topic } ?? false
+    let usage = findsOtherCommand ? nil : help(on: topic)
+    return [difference, "in plain mode, " + word.helpLine] + (usage ?? [])
   }
 
   /// The lines of help on a topic; nil if there are none.

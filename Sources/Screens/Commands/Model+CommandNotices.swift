@@ -1,12 +1,12 @@
-internal import Scenarios
 internal import Language
+internal import Scenarios
 internal import Simulation
 
 /// Chooses the notice after a user's command, wherever the command came from.
 extension Model {
   /// Returns the part of the notice that depends on the state before the command.
   func remark(before input: UserCommand) -> String? {
-    let first = input.commands[0]
+    guard let first = input.commands.first else { return nil }
     let warning = history.warning(before: .command(first))
     switch input {
     case .chosen(let commands, let explanation):
@@ -17,6 +17,7 @@ extension Model {
       let keepsRunning = playback.isSuspended || isRunning
       return warning ?? plan.remark ?? (keepsRunning ? nil : hint(.outcome))
     case .setUp(let setUp): return display.isPlainMode ? setUp.sentences[0] : nil
+    case .opening: return nil
     }
   }
 
@@ -33,6 +34,7 @@ extension Model {
     case .setUp(let setUp):
       let more = setUp.commands.count > 1 ? "; and \(setUp.commands.count - 1) more" : ""
       return notice(naming: setUp.name?.text ?? setUp.commands[0].text + more, started)
+    case .opening(_, let announcement): return Notice(announcement)
     case .chosen, .typed, .question: return notice(naming: started.input.commands.summary, started)
     }
   }

@@ -1,9 +1,9 @@
-internal import Simulation
-internal import Scenarios
 internal import Cells
 internal import Language
 internal import PBFT
 internal import PromptLanguage
+internal import Scenarios
+internal import Simulation
 
 /// Carries out a `CommandWord`, for plain mode and for the screen's prompt.
 extension Model {
@@ -19,6 +19,7 @@ extension Model {
     }
   }
 
+  /// A word that changes the model does so through `submit` or `change`, before it prints.
   mutating func perform(_ word: CommandWord, _ arguments: [String], _ printLine: (String) -> Void)
     throws(InputRefusal) -> UpdateEffect
   {
@@ -119,18 +120,27 @@ extension Model {
 
   /// Carries out a word that both front ends share; returns nil if the line begins with none.
   ///
-  /// The screen shows the result itself, so the printed lines appear only if they explain a refusal.
+  /// The screen shows the result itself, so printed lines appear only as a list of candidates after a refusal.
   mutating func executeSharedWord(_ line: String) throws(InputRefusal) -> UpdateEffect? {
     guard let word = commandWord(in: line.lowercasedWords), word.entry.onScreen == .shared else {
       return nil
     }
+    let arguments = line.withoutFullWidthForms.arguments
+    guard arguments.isEmpty || word.entry.takesArguments else {
+      throw .line("`\(word.rawValue)` takes no arguments")
+    }
     returnToTab()
     var lines: [String] = []
     do throws(InputRefusal) {
-      return try perform(word, line.withoutFullWidthForms.arguments) { lines.append($0) }
+      return try perform(word, arguments) { lines.append($0) }
     } catch {
-      if !lines.isEmpty { window = TextWindow(title: line, lines: lines) }
-      throw error
+      if lines.count > 1 {
+        window = TextWindow(title: line, lines: lines)
+      } else if !arguments.isEmpty {
+        // The user can correct the line.
+        setOverlay(.prompt)
+      }
+      throw .line(error.reason)
     }
   }
 
@@ -141,10 +151,13 @@ extension Model {
     guard let query = TabQuery(line.lowercasedWords) else {
       let word = commandWord(in: line.lowercasedWords)
       // The prompt's own advice on the name of a tab is more useful.
-      let needsTabName = word == .tab && line.arguments.count < 2
+      let needsTabName = word == .tab && line.arguments.first.flatMap(Tab.init(stableName:)) == nil
       guard let difference = word?.entry.difference, !needsTabName else { throw .syntax(error) }
       throw .line(difference)
     }
+    // Nobody would see a report among pasted lines, and it may be a mistyped command such as `rule`.
+    let meansReport = CommandWord.entry(named: query.name)?.onScreen == .equivalent
+    guard meansReport, workQueue.pastedLines == nil else { throw .syntax(error) }
     guard world.isAvailable(query) else { throw .line(world.pbftOnlyMessage) }
     guard let lines = query.outputLines(&self, line.withoutFullWidthForms.arguments) else {
       let isCommandToo = CommandGuide(meaning: query.name) != nil

@@ -1,8 +1,8 @@
-internal import Scenarios
 internal import Cells
 internal import Language
 internal import PBFT
 internal import PromptLanguage
+internal import Scenarios
 internal import Simulation
 
 /// Carries out parsed commands, for the prompt and for plain mode.
@@ -168,7 +168,7 @@ extension Model {
     selectReplica(replica)
   }
 
-  /// Closes the prompt and switches to a tab, or shows an error if the tab or the selected message
+  /// Closes the prompt and switches to a tab, or throws if the tab or the selected message
   /// is unavailable.
   private mutating func switchTab(to tabSelection: TabSelection) throws(InputRefusal) {
     if case .message(let reference?) = tabSelection,

@@ -1,5 +1,5 @@
-internal import Scenarios
 internal import Language
+internal import Scenarios
 internal import Search
 internal import Simulation
 
@@ -7,7 +7,7 @@ internal import Simulation
 extension Model {
   /// Applies all of a user's commands or none, records them, and sets the notice.
   ///
-  /// A long command goes on as pending work, whose completion calls `finish`.
+  /// A long command goes on as pending work, whose completion calls `completeWork`.
   mutating func give(_ input: UserCommand) throws(InputRefusal) {
     if case .question(let plan) = input, let step = plan.joinsQuestionAt { history.seek(step) }
     if let command = input.commandToPlan, try setUpLogs(for: command) { return }
@@ -26,7 +26,7 @@ extension Model {
       self = copy
       // Each of the commands has already added itself to the question.
       finish(started, asking: nil)
-    case .question(let plan):
+    case .question(let plan), .opening(let plan, _):
       finish(started, asking: try history.perform(plan, at: replica))
       returnToTab()
     case .setUp(let setUp):
@@ -39,7 +39,7 @@ extension Model {
   }
 
   /// Finishes a single command, which has run as pending work.
-  mutating func finish(_ started: StartedCommand) {
+  mutating func completeWork(of started: StartedCommand) {
     let command = started.input.commands[0]
     let onlyPassesTime = command.role == .neither && !command.isWorkload
     var question = AskedQuestion(
@@ -51,7 +51,9 @@ extension Model {
 
   /// Records a command that has been applied, for undo and for the question, and reports it.
   private mutating func finish(_ started: StartedCommand, asking question: AskedQuestion?) {
-    playback.undoLog.record(from: started.start.step, in: history)
+    if !started.input.opensSession {
+      playback.undoLog.record(from: started.start.step, in: history)
+    }
     if let question { record(question, of: started.input) }
     notice = notice(after: started)
     pauseIfCommandsStopRun(after: started.start.step)
@@ -76,6 +78,9 @@ extension Model {
       question.isTakenBackWhole = true
       history.store(question)
       if setUp.isChoice { actionName = setUp.words }
+    case .opening:
+      // It is no action within this session: undo returns to the earlier one.
+      return history.store(opening: question)
     }
     noteUserAction(named: actionName)
   }

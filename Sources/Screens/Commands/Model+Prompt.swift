@@ -1,7 +1,7 @@
-internal import PBFT
 internal import Cells
 internal import Explanations
 internal import Language
+internal import PBFT
 internal import PromptLanguage
 internal import Simulation
 

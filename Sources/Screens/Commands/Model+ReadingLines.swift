@@ -1,7 +1,7 @@
-internal import Simulation
-internal import Scenarios
 internal import Language
 internal import PromptLanguage
+internal import Scenarios
+internal import Simulation
 
 /// Finds out what a line at the screen's prompt means.
 extension Model {

@@ -9,21 +9,28 @@ indirect enum UserCommand: Sendable {
   /// An entry of the What if menu.
   case question(PlannedQuestion)
   case setUp(LogSetUp)
+  /// The question for which this session has just been opened; it may have no commands.
+  case opening(PlannedQuestion, announcement: String)
 
   var commands: [Command] {
     switch self {
     case .chosen(let commands, _), .typed(let commands): commands
-    case .question(let plan): plan.commands
+    case .question(let plan), .opening(let plan, _): plan.commands
     case .setUp(let setUp): setUp.commands
     }
   }
 
   var isTyped: Bool { if case .typed = self { true } else { false } }
 
+  var opensSession: Bool { if case .opening = self { true } else { false } }
+
   /// The one `advance` or `end-view` that it consists of, whose deliveries are yet to be worked out.
   var commandToPlan: Command? {
-    if case .setUp = self { return nil }
-    return commands.count == 1 && commands[0].isPlanned ? commands[0] : nil
+    switch self {
+    case .setUp, .opening: nil
+    case .chosen, .typed, .question:
+      commands.count == 1 && commands[0].isPlanned ? commands[0] : nil
+    }
   }
 }
 

@@ -1,8 +1,8 @@
-internal import Scenarios
 internal import Cells
 internal import Evidence
 internal import Explanations
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// A snapshot of the simulation and display state from which a frame is drawn, with helpers for

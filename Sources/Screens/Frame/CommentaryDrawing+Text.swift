@@ -1,8 +1,8 @@
-internal import Language
-internal import Evidence
-internal import PBFT
 internal import Cells
+internal import Evidence
 internal import Explanations
+internal import Language
+internal import PBFT
 internal import Simulation
 
 /// The sentences about the last event, the next event and what the cluster is waiting for.

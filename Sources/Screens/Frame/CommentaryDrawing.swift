@@ -1,7 +1,7 @@
-internal import Simulation
-internal import Language
 internal import Cells
 internal import Explanations
+internal import Language
+internal import Simulation
 
 /// Draws the commentary below the current tab: the last event, what the cluster is waiting for, and
 /// notices.

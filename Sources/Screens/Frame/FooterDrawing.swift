@@ -1,5 +1,5 @@
-internal import Scenarios
 internal import Cells
+internal import Scenarios
 
 /// Draws the bottom row of the screen, which shows hints for the most useful keys.
 struct FooterDrawing: ClickableDrawing {

@@ -1,5 +1,5 @@
-internal import Simulation
 internal import PBFT
+internal import Simulation
 
 /// Decides which keys get the footer's room, and where they stand.
 struct FooterRanking {

@@ -1,6 +1,6 @@
 internal import Evidence
-internal import Search
 internal import Language
+internal import Search
 internal import Simulation
 
 /// The application state that a tab or window can access while it handles an input.

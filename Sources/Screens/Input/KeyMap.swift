@@ -73,9 +73,6 @@ package struct KeyMap: Sendable {
 
   /// Returns whether the settings file gives the key another action.
   func isRebound(_ key: Key) -> Bool { defaultKeysByCustomKey[key] != nil }
-
-  /// Whether all keys still have their default bindings.
-  var isStandard: Bool { defaultKeysByCustomKey.isEmpty }
 }
 
 // MARK: - Custom bindings

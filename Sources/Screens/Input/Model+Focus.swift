@@ -1,5 +1,5 @@
-internal import Simulation
 internal import PBFT
+internal import Simulation
 
 /// Methods that change which replica or message is selected.
 extension Model {

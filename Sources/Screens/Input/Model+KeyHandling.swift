@@ -1,7 +1,7 @@
-internal import Simulation
 internal import Cells
 internal import Language
 internal import PBFT
+internal import Simulation
 
 extension Model {
   /// In a line of text, Shift makes no difference to an arrow.
@@ -74,7 +74,7 @@ extension Model {
     return "\"\(character)\" is \(scriptName); switch the keyboard to a Latin layout"
   }
 
-  /// Performs the action of a key or click, or shows why the action is unavailable.
+  /// Performs the action of a key or click, or throws if the action is unavailable.
   mutating func perform(_ action: Action) throws(InputRefusal) -> UpdateEffect {
     if let rejection = world.isAvailable(action)
       ? tabs[tab].rejectionReason(of: action) : world.pbftOnlyMessage

@@ -1,5 +1,5 @@
-internal import Simulation
 internal import Cells
+internal import Simulation
 
 /// Handles mouse input.
 extension Model {

@@ -1,5 +1,5 @@
-internal import Simulation
 internal import Evidence
+internal import Simulation
 
 /// Decides what Space does, and does it.
 extension Model {

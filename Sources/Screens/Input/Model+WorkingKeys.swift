@@ -1,6 +1,6 @@
+internal import Cells
 internal import Scenarios
 internal import Simulation
-internal import Cells
 
 /// Predicts what a key would do, so that the footer offers only the keys that work.
 extension Model {

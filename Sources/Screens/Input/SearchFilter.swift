@@ -1,5 +1,5 @@
-internal import Language
 internal import Cells
+internal import Language
 
 /// The search text that filters a list as the user types.
 package struct SearchFilter: Hashable, Sendable {

@@ -1,6 +1,6 @@
+internal import Cells
 internal import Language
 internal import Scenarios
-internal import Cells
 
 /// The text shown at the current point of a lesson, a quiz or the introductory tour.
 struct Narration {

@@ -1,5 +1,5 @@
-internal import Explanations
 internal import Cells
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Scenarios

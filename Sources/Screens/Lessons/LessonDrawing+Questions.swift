@@ -1,6 +1,6 @@
+internal import Cells
 internal import Language
 internal import Scenarios
-internal import Cells
 
 /// Draws a lesson's question.
 extension LessonDrawing {

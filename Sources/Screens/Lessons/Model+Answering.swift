@@ -1,14 +1,14 @@
-internal import Simulation
 internal import Cells
 internal import Language
 internal import Scenarios
+internal import Simulation
 internal import Teaching
 
 /// Asks the questions of a lesson or a quiz, and takes the user's answers.
 extension Model {
   /// Records the user's answer to the current quiz or lesson question.
   ///
-  /// In a lesson, playback then continues. Shows an error if there is no question, or if the lesson
+  /// In a lesson, playback then continues. Throws if there is no question, or if the lesson
   /// has already revealed the answer.
   mutating func answer(_ guess: StudentAnswer) throws(InputRefusal) {
     if teachingAids.quizSession != nil {

@@ -1,6 +1,6 @@
-internal import Scenarios
 internal import Cells
 package import Language
+internal import Scenarios
 
 /// Checks a lesson by playing it without a terminal.
 extension Model {

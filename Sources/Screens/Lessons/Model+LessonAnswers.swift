@@ -1,6 +1,6 @@
+internal import Explanations
 internal import Language
 internal import Scenarios
-internal import Explanations
 internal import Simulation
 
 /// Plays a lesson's `outcome` and `play-answer` lines.

@@ -1,7 +1,7 @@
-internal import Simulation
-internal import Scenarios
 internal import Language
 internal import PBFT
+internal import Scenarios
+internal import Simulation
 
 /// Switches to the tab and selection that a lesson asks for.
 extension Model {

@@ -1,6 +1,6 @@
-internal import Scenarios
 internal import Explanations
 internal import Language
+internal import Scenarios
 internal import Simulation
 
 /// Plays a lesson's lines up to a stop that has not been reached before.

@@ -1,5 +1,5 @@
-internal import Simulation
 internal import Cells
+internal import Simulation
 
 extension Model {
   /// Starts the lesson.

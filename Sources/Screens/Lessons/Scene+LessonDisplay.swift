@@ -1,8 +1,8 @@
-internal import Simulation
-internal import Scenarios
 internal import Cells
 internal import Language
 internal import PBFT
+internal import Scenarios
+internal import Simulation
 
 /// What a lesson adds to the screen, and what it leaves out.
 extension Scene {

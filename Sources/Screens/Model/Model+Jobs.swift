@@ -1,7 +1,7 @@
-internal import Scenarios
 internal import Language
-internal import Search
 package import PBFT
+internal import Scenarios
+internal import Search
 
 /// Runs the search or the outcome that the user waits for.
 ///
@@ -69,17 +69,27 @@ extension Model {
     clock: () -> Duration, showProgress: (String) -> Void = { _ in }, output: (String) -> Void
   ) {
     guard workQueue.awaitsJob else { return }
-    change { $0.finishJobAndPrint(clock: clock, showProgress: showProgress, output: output) }
+    do throws(InputRefusal) {
+      try finishJobAndPrint(clock: clock, showProgress: showProgress, output: output)
+    } catch { report(error) }
     printNotice(output)
   }
 
-  private mutating func finishJobAndPrint(
-    clock: () -> Duration, showProgress: (String) -> Void, output: (String) -> Void
-  ) {
-    let originalTab: Tab = tab
-    do throws(InputRefusal) { try finishJob(clock: clock, showProgress: showProgress) } catch {
-      report(error)
+  mutating func finishJobAndPrint(
+    clock: () -> Duration = { .seconds(0) }, showProgress: (String) -> Void = { _ in },
+    output: (String) -> Void
+  ) throws(InputRefusal) {
+    let originalTab = tab
+    try change { model throws(InputRefusal) in
+      try model.finishJob(clock: clock, showProgress: showProgress)
+      model.printResultOfJob(output)
+      model.returnToTab()
+      model.cursor.tab = originalTab
     }
+  }
+
+  private mutating func printResultOfJob(_ output: (String) -> Void) {
+    // After an undo, this completes the notice.
     refreshActionLog()
     printNotice(output)
     let result: SearchResultWindow? = window as? SearchResultWindow
@@ -94,7 +104,5 @@ extension Model {
         "To make it a branch, type `search \(miss.goal.text)` with the same options."
           .escapingControlCharacters)
     }
-    returnToTab()
-    cursor.tab = originalTab
   }
 }

@@ -1,5 +1,5 @@
-internal import Language
 internal import Cells
+internal import Language
 package import PBFT
 internal import Simulation
 
@@ -89,7 +89,7 @@ extension Model {
   /// If the work was one line of a lesson, the lesson continues instead.
   private mutating func handleCompletion(_ work: PendingWork) throws(InputRefusal) {
     switch work.origin {
-    case .command(_, let started): finish(started)
+    case .command(_, let started): completeWork(of: started)
     case .historyNavigation(let command): reportHistoryCommand(command, work)
     case .runToBreakpoint: reportBreakpoint()
     case .lesson(let lessonSegment):

@@ -36,7 +36,7 @@ extension Model {
 
   /// Starts forward playback, or pauses it if it is already running.
   ///
-  /// Shows an error if there is nothing left to play.
+  /// Throws if there is nothing left to play.
   mutating func runOrPause() throws(InputRefusal) {
     if playback.direction == .forwards {
       playback.direction = nil
@@ -50,7 +50,7 @@ extension Model {
 
   /// Starts backward playback, or pauses it if it is already running.
   ///
-  /// Shows an error if there is no earlier step to go back to.
+  /// Throws if there is no earlier step to go back to.
   mutating func runBackOrPause() throws(InputRefusal) {
     if playback.direction == .backwards {
       playback.direction = nil

@@ -1,7 +1,7 @@
 internal import Cells
-internal import Simulation
 package import Language
 internal import PBFT
+internal import Simulation
 
 extension SavedScreen {
   /// The screen of a session without a `screen` line.

@@ -1,6 +1,6 @@
+package import Cells
 internal import Language
 internal import Simulation
-package import Cells
 
 /// Prepares the model for screenshots that are made without a terminal.
 extension Model {

@@ -1,8 +1,8 @@
-internal import Scenarios
-internal import Language
-internal import Evidence
 internal import Cells
+internal import Evidence
+internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// Moves forwards and backwards through the history.

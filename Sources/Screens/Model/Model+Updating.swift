@@ -1,6 +1,6 @@
-internal import Scenarios
-internal import Language
 package import Cells
+internal import Language
+internal import Scenarios
 internal import Simulation
 
 /// Takes each input, and afterwards brings the state that is derived from the rest up to date.

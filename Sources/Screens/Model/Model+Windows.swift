@@ -1,6 +1,6 @@
-internal import Language
 internal import Cells
 internal import Evidence
+internal import Language
 internal import PBFT
 internal import Simulation
 
@@ -148,7 +148,8 @@ extension Model {
     if window is BranchComparisonWindow { return returnToTab() }
     guard history.branches.count > 1 else {
       throw InputRefusal(
-        "there is only one branch; go back, do something different, then press \(keys.name(of: .compareBranches)) to compare"
+        "there is only one branch; go back, do something different, "
+          + "then press \(keys.name(of: .compareBranches)) to compare"
       )
     }
     let selectedBranch: Int = (tabs[tab] as? TimelineTab)?.selectedBranch ?? history.branch

@@ -1,7 +1,7 @@
-internal import Language
-internal import Scenarios
 package import Cells
+internal import Language
 package import PBFT
+internal import Scenarios
 package import Simulation
 
 /// The whole state of the user interface, including the history of the simulation.

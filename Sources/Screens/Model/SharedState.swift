@@ -1,5 +1,5 @@
-internal import Language
 internal import Explanations
+internal import Language
 package import PBFT
 internal import Scenarios
 package import Simulation

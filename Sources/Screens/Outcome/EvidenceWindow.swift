@@ -1,5 +1,5 @@
-internal import Language
 internal import Cells
+internal import Language
 
 /// Shows the evidence for the open outcome, whose keys keep working.
 struct EvidenceWindow: ScrollingWindow {

@@ -1,8 +1,8 @@
 internal import Evidence
-internal import Scenarios
-internal import Search
 internal import Language
 internal import PBFT
+internal import Scenarios
+internal import Search
 internal import Simulation
 
 /// Decides what an outcome is about.

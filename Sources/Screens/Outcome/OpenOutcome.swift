@@ -1,5 +1,5 @@
-internal import Simulation
 internal import Cells
+internal import Simulation
 
 /// An outcome that is on the screen, as a caption (`OutcomeCaption`) that covers nothing.
 struct OpenOutcome: Sendable {

@@ -1,9 +1,8 @@
-internal import Language
-internal import PromptLanguage
-internal import PBFT
-internal import Explanations
 internal import Cells
+internal import Explanations
 internal import Language
+internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
 /// Plain mode, the line-based interface, which reads one line and prints lines in reply.
@@ -64,7 +63,7 @@ extension Model {
 
   /// Executes one input line.
   ///
-  /// Commands and queries that are specific to `--plain` mode are handled here. Other lines go to
+  /// Command words and the tabs' reports are handled here. Other lines go to
   /// the command language.
   mutating func respond(to line: String, _ printLine: (String) -> Void) throws(InputRefusal)
     -> UpdateEffect

@@ -1,7 +1,7 @@
 internal import Cells
 internal import Language
-internal import Scenarios
 internal import PBFT
+internal import Scenarios
 
 /// Prints a lesson's stops in plain mode.
 extension Model {

@@ -1,8 +1,8 @@
-internal import Scenarios
-internal import PBFT
 internal import Cells
 internal import Language
+internal import PBFT
 internal import PromptLanguage
+internal import Scenarios
 internal import Simulation
 
 /// Executes the command language in plain mode, and prints what each command has done.
@@ -71,11 +71,13 @@ extension Model {
       guard !remaining.isEmpty else { return try executeAndPrint(command, printLine) }
       let note = "skipped: \(Self.canonicalText(of: remaining))"
       let effect: UpdateEffect
-      do throws(InputRefusal) { effect = try executeAndPrint(command, printLine) } catch {
+      do throws(InputRefusal) {
+        effect = try executeAndPrint(command, printLine)
+        // Unlike an outcome, a search needs the caller's clock.
+        if workQueue.outcome != nil { try finishJobAndPrint(output: printLine) }
+      } catch {
         throw InputRefusal("\(error.reason); \(note)")
       }
-      // Unlike an outcome, a search needs the caller's clock.
-      if workQueue.search == nil { finishSearch(clock: { .seconds(0) }, output: printLine) }
       guard effect != .none || isWorking else { continue }
       printLine("\(note), because `\(command.text)` must be last on its line")
       return effect

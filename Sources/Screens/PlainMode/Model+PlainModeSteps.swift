@@ -1,9 +1,9 @@
-internal import PBFT
-internal import Language
-internal import PromptLanguage
 internal import Evidence
-internal import Scenarios
 internal import Explanations
+internal import Language
+internal import PBFT
+internal import PromptLanguage
+internal import Scenarios
 internal import Simulation
 
 /// The place in the history up to which plain mode has printed the steps.

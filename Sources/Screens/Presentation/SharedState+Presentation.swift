@@ -1,5 +1,5 @@
-internal import Simulation
 package import Scenarios
+internal import Simulation
 
 /// Reads what is presented at the current step.
 extension SharedState {

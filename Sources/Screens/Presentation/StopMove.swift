@@ -1,5 +1,5 @@
-internal import Simulation
 internal import Scenarios
+internal import Simulation
 
 /// A key that moves between stops; the cases say where the keys differ on purpose.
 enum StopKey {

@@ -1,7 +1,7 @@
 internal import AttackExplanations
-internal import Scenarios
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Search
 internal import Simulation
 

@@ -1,10 +1,10 @@
-internal import Language
-internal import Simulation
 internal import Cells
 internal import Evidence
 internal import Explanations
+internal import Language
 internal import PBFT
 internal import Search
+internal import Simulation
 
 /// Explains the result of `search`, and offers what to look at next.
 struct SearchResultWindow: ScrollingWindow {

@@ -1,6 +1,6 @@
-internal import Language
 package import Cells
 package import Explanations
+internal import Language
 internal import Scenarios
 package import Simulation
 

@@ -1,8 +1,8 @@
-internal import Scenarios
 internal import Evidence
 internal import Language
 internal import PBFT
 internal import PromptLanguage
+internal import Scenarios
 internal import Simulation
 
 /// Works out what choosing an item does, by trying it on a copy of the simulation.

@@ -1,6 +1,6 @@
 internal import Simulation
 
-/// Enters the session of such a question.
+/// Enters the session that a question needs.
 extension Model {
   /// Sets the question up in the session that has just been opened for it.
   ///
@@ -16,31 +16,28 @@ extension Model {
   private mutating func ask(in session: NewSession, remark: String) throws(InputRefusal) {
     playback.hasEarlierSession = true
     let hints: String = "\(hint(.outcome)); \(hint(.earlierSession))\(remark)"
-    var question: AskedQuestion
     switch session {
     case .cluster(_, let plan):
-      question = try history.perform(plan, at: cursor.replica)
-      playback.hasOwnWork = !plan.ownIndices.isEmpty
       let warning: String = plan.remark.map { "; " + $0 } ?? ""
       let commands: String = plan.commands.isEmpty ? "" : " (commands: \(plan.commands.summary))"
-      showNotice("this is a new cluster\(warning); \(hints)\(commands)")
+      let announcement = "this is a new cluster\(warning); \(hints)\(commands)"
+      try give(.opening(plan, announcement: announcement))
+      playback.hasOwnWork = !plan.ownIndices.isEmpty
     case .moreClients(let configuration, let plan, let replica, let sequence):
-      question = try history.perform(plan, at: cursor.replica)
+      let announcement =
+        "the logs are set up again, with \(configuration.clientCount) clients; "
+        + "\(hint(.earlierSession))\(remark)"
+      try give(.opening(plan, announcement: announcement))
       playback.hasOwnWork = true
       cursor.select(replica)
       cursor.sequence = sequence
       actionLog.replicaBeforeSelecting = replica
-      showNotice(
-        "the logs are set up again, with \(configuration.clientCount) clients; "
-          + "\(hint(.earlierSession))\(remark)")
     case .demo(_, let part):
       // With the demo's commands recorded ahead, a step or the outcome replays them.
       skipToLastStop()
-      question = AskedQuestion([part], after: 0, upTo: history.step, at: replica)
+      history.store(opening: AskedQuestion([part], after: 0, upTo: history.step, at: replica))
       history.seek(0)
       showNotice("this is the start of the rule's demo; \(hints)")
     }
-    (question.start, question.followUpStart, question.opensSession) = (0, 0, true)
-    history.store(question)
   }
 }

@@ -1,5 +1,5 @@
-internal import PBFT
 internal import Language
+internal import PBFT
 internal import Simulation
 
 /// A question from the menu whose commands are yet to be given.
@@ -47,5 +47,14 @@ extension History {
     question.client = plan.ownCommands.compactMap(\.affectedClient).first
     self = copy
     return question
+  }
+
+  /// Stores the question for which the session was opened, which includes all steps before it.
+  mutating func store(opening question: AskedQuestion) {
+    var question = question
+    question.start = 0
+    question.followUpStart = 0
+    question.opensSession = true
+    store(question)
   }
 }

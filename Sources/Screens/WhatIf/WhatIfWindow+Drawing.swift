@@ -1,6 +1,6 @@
+internal import Cells
 internal import Language
 internal import Simulation
-internal import Cells
 
 /// The contents of the What if menu, and the places in it that take a click.
 extension WhatIfWindow {

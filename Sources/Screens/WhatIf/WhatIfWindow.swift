@@ -1,5 +1,5 @@
-internal import Language
 internal import Cells
+internal import Language
 internal import PBFT
 internal import Simulation
 

@@ -1,5 +1,5 @@
-internal import PBFT
 internal import Cells
+internal import PBFT
 internal import Simulation
 
 /// The window that compares the current branch, on the left, with another branch.

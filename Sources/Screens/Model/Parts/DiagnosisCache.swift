@@ -1,6 +1,6 @@
-internal import Simulation
 internal import Evidence
 internal import PBFT
+internal import Simulation
 
 /// The diagnoses on the screen, whose trial runs continue between frames.
 struct DiagnosisCache: Sendable {

@@ -1,5 +1,5 @@
-package import Scenarios
 internal import Language
+package import Scenarios
 package import Simulation
 
 /// The teaching aids that are active: a lesson, a quiz or the tour.

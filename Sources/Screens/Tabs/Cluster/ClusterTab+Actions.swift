@@ -59,7 +59,8 @@ extension ActionContext {
     cursor.select(id)
     cursor.sequence = n
     notice = Notice(
-      "\(n.label) selected; \(scene.keys.name(of: .explainProgress)) explains it, \(scene.keys.name(of: .showTab(.quorums))) shows its votes, Esc follows the run"
+      "\(n.label) selected; \(scene.keys.name(of: .explainProgress)) explains it, "
+        + "\(scene.keys.name(of: .showTab(.quorums))) shows its votes, Esc follows the run"
     )
   }
 }
@@ -149,7 +150,8 @@ extension ClusterTab {
       context.showError(
         maxOffset == 0
           ? "all recent events at \(id) are already on the screen"
-          : "the card lists only recent events at \(id); \(context.scene.keys.name(of: .showTab(.ladder))) shows the full history in the Ladder tab"
+          : "the card lists only recent events at \(id); "
+            + "\(context.scene.keys.name(of: .showTab(.ladder))) shows the full history in the Ladder tab"
       )
     } else {
       logScroll =

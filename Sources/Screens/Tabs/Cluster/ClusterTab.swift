@@ -30,7 +30,7 @@ struct ClusterTab: TabDefinition {
 
   static let listsMessages: Bool = true
   static func messageSelectionHint(_ keys: KeyMap) -> String {
-    "press ↓ to select one, or \\ for a cell"
+    "press ↓ to select one, or \(keys.name(of: .onTab(ClusterAction.moveInLog(1)))) for a cell"
   }
 
   func selection(in scene: Scene) -> SelectedItem { scene.selectedReplicaOrMessage }

@@ -32,7 +32,7 @@ extension LadderTab {
         rowLoader.isScanningHistory
           ? "still loading rows"
           : rowLoader.filter.isActive
-            ? "no row matches; / changes the filter"
+            ? "no row matches; \(context.scene.keys.name(of: .onTab(LadderAction.openFilter))) changes the filter"
             : "nothing has happened yet; press \(context.scene.keys.name(of: .sendRequest)) to send a request"
       )
     }

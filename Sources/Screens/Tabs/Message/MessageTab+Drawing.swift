@@ -65,7 +65,8 @@ struct MessageDrawing: ClickableDrawing {
         [Span("No message has been sent yet.", Style(.label, .bold))],
         [
           Span(
-            "Press \(scene.keys.name(of: .sendRequest)) to send a request. Press \(scene.asciiIfNeeded("→")) to step forward."
+            "Press \(scene.keys.name(of: .sendRequest)) to send a request. "
+              + "Press \(scene.asciiIfNeeded("→")) to step forward."
           )
         ],
       ]
@@ -75,7 +76,8 @@ struct MessageDrawing: ClickableDrawing {
         [Span("#\(id) has not been sent on this branch.", Style(.label, .bold))],
         [
           Span(
-            "\(scene.asciiIfNeeded("→")) steps forward, \(scene.keys.name(of: .nextBranch)) switches branch, \(scene.keys.name(of: .showTab(.message))) or Esc returns to other messages."
+            "\(scene.asciiIfNeeded("→")) steps forward, \(scene.keys.name(of: .nextBranch)) switches branch, "
+              + "\(scene.keys.name(of: .showTab(.message))) or Esc returns to other messages."
           )
         ],
       ]

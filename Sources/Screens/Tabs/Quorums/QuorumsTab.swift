@@ -35,7 +35,9 @@ struct QuorumsTab: TabDefinition {
     ).withNameInSettingsFile("quorums-lamp"),
   ]
 
-  static func messageSelectionHint(_ keys: KeyMap) -> String { "press / to select a vote" }
+  static func messageSelectionHint(_ keys: KeyMap) -> String {
+    "press \(keys.name(of: .onTab(QuorumsAction.selectNextVote))) to select a vote"
+  }
 
   func selection(in scene: Scene) -> SelectedItem {
     guard scene.world.supports(.certificates) else { return .other(name: "a sequence number") }

@@ -93,7 +93,8 @@ extension StartTabDrawing {
         lines.append(
           .emptySectionMessage(
             filter.isEmpty
-              ? "No scenarios were found in ./demos. Press / to open a file by name."
+              ? "No scenarios were found in ./demos. "
+                + "Press \(scene.keys.name(of: .onTab(StartTabAction.openByName))) to open a file by name."
               : filter.noMatchMessage))
       }
       return lines
@@ -235,7 +236,8 @@ extension StartTabDrawing {
       Span(
         scene.scenarioLibrary.isAutosaved
           ? "Your current session is autosaved (pbftscope resume --list)."
-          : "Your current session is not autosaved. To keep it, type :save \"FILE\".", .muted)
+          : "Your current session is not autosaved. To keep it, type \(scene.keys.typing("save")) \"FILE\".",
+        .muted)
     ]
     switch row {
     case .file:

@@ -1,5 +1,5 @@
-internal import Evidence
 internal import Cells
+internal import Evidence
 internal import Explanations
 internal import Simulation
 
