@@ -52,6 +52,12 @@ struct HeadlessProgram {
     for character in keys { press(Self.key(for: character)) }
   }
 
+  /// Types a line at the screen's prompt, whichever key opens that, and enters it.
+  mutating func command(_ line: String) {
+    model.openPrompt(line)
+    press(.enter)
+  }
+
   mutating func tick(_ count: Int) {
     for _ in 0..<count where model.isRunning { _ = storage.loop.model.update(.tick) }
   }

@@ -33,7 +33,7 @@ import Testing
       preferences.theme == nil && preferences.isASCIIOnly == nil && preferences.isAnimated == nil)
     #expect(
       preferences.capturesMouse == nil && preferences.playbackSpeed == nil
-        && preferences.keys.isStandard)
+        && preferences.keys.table == KeyTable.table)
   }
 
   @Test(arguments: [

@@ -142,7 +142,7 @@ import Testing
     let noticeEnding = "lesson is open; press S to list the demos"
     driver.press(.character("["))
     #expect(driver.shows(shortNotice))
-    try driver.model.moveInLesson(driver.model.previousLessonMove)
+    driver.model.updateTabs { $1.request(.goToPreviousLessonStop) }
     for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       let text = driver.render(columns, rows).text
       let unwrappedText = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")

@@ -57,7 +57,7 @@ extension ScreenDriver {
       guard plan.problem == nil else { continue }
       var driver = start
       if plan.effect == .none {
-        driver.model.ask(plan.question)
+        try driver.model.give(.question(plan.question))
       } else {
         try driver.perform(plan.effect)
       }

@@ -134,7 +134,8 @@ import Testing
     try driver.ask("bno commit")
     #expect(
       driver.press(.enter)
-        == .askInNewSession(.demo(path: "c.pbft", words: "there is no commit phase")))
+        == .askInNewSession(
+          .demo(path: "c.pbft", QuestionPart("there is no commit phase", .clause))))
     driver.press(.right, .enter)
     #expect(driver.commands == ["rule committed off"])
   }
@@ -154,7 +155,7 @@ import Testing
       let plan = item.plan(in: driver.model)
       guard plan.problem == nil, item.actsOnCluster, plan.effect == .none else { continue }
       var model = driver.model
-      model.ask(plan.question)
+      try model.give(.question(plan.question))
       #expect(model.tabTakesKeys && model.history.step > before, "\(item.title)")
       #expect(
         try plan.lines.map { try Command(parsing: $0, in: Vocabulary(model.world.configuration)) }

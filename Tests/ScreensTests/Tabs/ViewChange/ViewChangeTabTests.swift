@@ -112,7 +112,7 @@ import Testing
       index % 7 == 0 || index > table.items.count - 10
     }
     for (_, item) in Sweep.sample(items.reversed()) {
-      _ = ViewChangeAction.choose(item).perform(on: &driver.model)
+      _ = try ViewChangeAction.choose(item).perform(on: &driver.model)
       for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
         let text = driver.render(columns, rows).text
         #expect(
