@@ -97,7 +97,7 @@ extension Phrasing {
     Phrasing("faults", verbs: "faults", ignoring: inspectionVerbs, ["": "faults"]),
     Phrasing(
       "show", leading: "filter hide only show-only",
-      ["[REST]": .error("the Ladder tab filters messages when you press /", "show ladder")]),
+      ["[REST]": .error("the Ladder tab has a key that filters messages", "show ladder")]),
     Phrasing("legend", verbs: "legend symbols", ignoring: inspectionVerbs, ["": "legend"]),
     Phrasing("zoom", verbs: "zoom", ["in|out": "zoom"]),
     Phrasing(

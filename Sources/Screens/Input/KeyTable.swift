@@ -9,27 +9,31 @@ package enum KeyTable {
     + Tab.allCases.flatMap { $0.definition.keys } + generalBindings
 
   /// The sections of the help's first page.
-  static let essentials: [(title: String, keys: [(action: Action, text: String)])] = [
-    (
-      "Run, break, undo, start over",
-      [
-        (.continueOrPause, "Run or pause; an idle cluster gets a new request"),
-        (.toggleLoad, "Start or stop continuous traffic"),
-        (.selectReplica(0), "Select a replica"), (.crash, "Crash it, or restart it"),
-        (.delay, "Delay its messages"), (.equivocate, "Make it equivocate"),
-        (.undo, "Undo your last command"), (.startOver, "Start over"),
-      ]
-    ),
-    (
-      "Step and ask",
-      [
-        (.stepToSignificantEvent(1), "Step forward one event; ← steps back"),
-        (.faultMenu, "Ask what if: type a few words, then press Enter"),
-        (.outcome, "See the outcome; space then plays it in rounds"),
-        (.explainProgress, "Ask why"),
-      ]
-    ),
-  ]
+  static func essentials(_ keys: KeyMap) -> [(
+    title: String, keys: [(action: Action, text: String)]
+  )] {
+    [
+      (
+        "Run, break, undo, start over",
+        [
+          (.continueOrPause, "Run or pause; an idle cluster gets a new request"),
+          (.toggleLoad, "Start or stop continuous traffic"),
+          (.selectReplica(0), "Select a replica"), (.crash, "Crash it, or restart it"),
+          (.delay, "Delay its messages"), (.equivocate, "Make it equivocate"),
+          (.undo, "Undo your last command"), (.startOver, "Start over"),
+        ]
+      ),
+      (
+        "Step and ask",
+        [
+          (.stepToSignificantEvent(1), "Step forward one event; ← steps back"),
+          (.faultMenu, "Ask what if: type a few words, then press Enter"),
+          (.outcome, "See the outcome; \(keys.name(of: .continueOrPause)) then plays it in rounds"),
+          (.explainProgress, "Ask why"),
+        ]
+      ),
+    ]
+  }
 
   private static let replicaBindings = [
     KeyBinding(

@@ -105,7 +105,7 @@ struct HelpTextBuilder: Drawing {
   }
 
   private func essentialSections(width: Int, _ keyWidth: Int) -> [[[Span]]] {
-    KeyTable.essentials.map { section in
+    KeyTable.essentials(scene.keys).map { section in
       [Self.heading(section.title)]
         + section.keys.flatMap {
           let key: Span = Span(scene.keyLabel($0.action), Style(.key))

@@ -132,13 +132,15 @@ struct JumpWindow: ListWindow {
         [Span("Press Enter to go to this stop of the lesson.", .label)],
         [Span(scene.lesson.map { Self.description(ofStop: lessonStopIndex, in: $0) } ?? "")],
       ]
-    case .eventKind(let target): command = ":next \(target.text) or :back \(target.text)"
-    case .breakpoint(let condition): command = ":back until \(condition.text)"
+    case .eventKind(let target):
+      command =
+        scene.keys.typing("next \(target.text)") + " or " + scene.keys.typing("back \(target.text)")
+    case .breakpoint(let condition): command = scene.keys.typing("back until \(condition.text)")
     }
-    return [[Span(command, .label)], [Span(explanation(item))]]
+    return [[Span(command, .label)], [Span(explanation(item, scene.keys))]]
   }
 
-  private func explanation(_ item: JumpWindowItem) -> String {
+  private func explanation(_ item: JumpWindowItem, _ keys: KeyMap) -> String {
     guard case .eventKind(let target) = item else {
       return "The condition becomes true. Runs also stop there, in either direction."
     }
@@ -156,7 +158,8 @@ struct JumpWindow: ListWindow {
     case .at(let replica): "Any event at \(replica)."
     case .round: "The end of a round."
     case .change: "A value of a replica changes."
-    case .note: "A step with a note. Press \" to add a note to the current step."
+    case .note:
+      "A step with a note. Press \(keys.name(of: .addNote)) to add a note to the current step."
     }
   }
 }

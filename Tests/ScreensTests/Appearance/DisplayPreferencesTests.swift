@@ -188,6 +188,14 @@ import Testing
     #expect(driver.press(.enter) == .startOver)
   }
 
+  @Test func `the help and the jump menu name the user's keys`() throws {
+    var driver = try driver("key F6 run\nkey space run-pause\nkey : step\nkey F9 cmd")
+    driver.type("?")
+    driver.expect("F6 then plays it in rounds")
+    driver.pressKeys("esc p")
+    driver.expect("F9 next")
+  }
+
   @Test func `custom key bindings work in the What if menu`() throws {
     var driver = try driver("key : step\nkey F9 cmd\nkey n down\nkey N request")
     #expect(driver.model.hint(.hints) == "F9 hint for help")
