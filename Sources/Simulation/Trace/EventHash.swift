@@ -4,7 +4,7 @@ internal import PBFT
 ///
 /// Each saved session stores this number. Increment it whenever a code change makes the same
 /// commands lead to different messages, executions or views.
-package let engineRevision: Int = 5
+package let engineRevision: Int = 6
 
 /// A running hash of the observable events of a run: messages, executions, views and the results
 /// that clients accept.

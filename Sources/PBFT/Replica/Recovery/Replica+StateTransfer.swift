@@ -204,6 +204,7 @@ extension Replica {
   ) {
     if transfer?.sequence == n { transfer = nil }
     state = snapshot
+    excludeFetchedRequestsFromRotation()
     updateMembership()
     lastExecuted = n
     trimMissedVotes()

@@ -2,7 +2,7 @@
 struct RotationState: EmptyByDefault {
   /// The view that the other fields are about; nil during a view change.
   var view: View?
-  /// The last replies from before that view's own proposals.
+  /// The last replies from before that view's own proposals, or from a fetched state.
   ///
   /// Any change to them shows that a new request has been executed.
   var earlierReplies: ReplyTable = ReplyTable()
@@ -32,6 +32,15 @@ extension Replica {
     rotation.value.timerToken = token
     reportDetail(.regularViewChange(from: view, after: interval, isDue: false), &effects)
     effects.append(.setTimer(.rotate, token: token, after: interval))
+  }
+
+  /// Keeps the requests in a state that has just been fetched from starting the rotation timer.
+  ///
+  /// They may all be from earlier views. If some are not, the replicas that executed them ask for
+  /// the next view, and this one joins them (§4.5.2).
+  mutating func excludeFetchedRequestsFromRotation() {
+    guard settings.rotationInterval != nil, rotation.value.timerToken == nil else { return }
+    rotation.value.earlierReplies = state.replies
   }
 
   /// Asks for the next view by the ordinary view change (§4.4).
