@@ -145,9 +145,13 @@ extension Parser {
   ///   listed.
   /// - The keyword `votes` at the end makes the replica also vote for each proposal.
   /// - `with R0`, used alone, makes a backup collude with the primary R0.
+  /// - `against R2`, used alone, makes a backup send its false votes to R2.
   mutating func equivocation(of sender: ReplicaID) throws(LanguageError) -> Equivocation {
     if consume("with", "collude with an equivocating primary", needs: .capability(.certificates)) {
       return Equivocation(with: try replica(after: [sender]))
+    }
+    if consume("against", "send false votes to one replica", needs: .capability(.certificates)) {
+      return Equivocation(against: try replica(after: [sender]))
     }
     var groupProposals: [Equivocation.GroupProposal] = []
     while let token = next, !nextIs("votes") {

@@ -66,6 +66,7 @@ extension Equivocation {
     let parts = shares.map { share in
       " \(share.request)>" + share.replicas.map(\.description).joined(separator: ",")
     }
+    if let deceivedReplica { return " against \(deceivedReplica)" }
     return parts.joined() + (votes ? " votes" : "") + (colludingPrimary.map { " with \($0)" } ?? "")
   }
 }

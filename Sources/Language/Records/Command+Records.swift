@@ -71,10 +71,12 @@ extension Command {
 
   private static let byzantineRecords: [Record] = [
     Record(
-      syntax: "equivocate REPLICA [REQUEST>REPLICAS ...] [votes];equivocate REPLICA with REPLICA",
+      syntax: "equivocate REPLICA [REQUEST>REPLICAS ...] [votes];equivocate REPLICA with REPLICA;"
+        + "equivocate REPLICA against REPLICA",
       help: "make a replica send conflicting messages to two groups",
       details: "With `votes`, a primary also votes for each proposal. `with` makes a backup "
-        + "collude with a primary that equivocates.",
+        + "collude with a primary that equivocates. Any other backup sends false votes to the replica "
+        + "after `against`, or else to those whose number is above n / 2.",
       example: "equivocate $replica;equivocate R0 alice/2>R1,R2 bob/1>R3 votes"
     ) {
       let replica: ReplicaID = try $0.replica()

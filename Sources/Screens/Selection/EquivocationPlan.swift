@@ -1,3 +1,4 @@
+internal import Explanations
 internal import Evidence
 internal import PBFT
 internal import Simulation
@@ -29,8 +30,7 @@ struct EquivocationPlan {
       return
     }
     guard allowsCollusion, let primary = equivocators.first(where: world.isLeading) else {
-      commands = [.equivocate(id, Equivocation())]
-      explanation = "\(id) sends conflicting votes to two halves of the cluster"
+      planConflictingVotes(by: id, in: world)
       return
     }
     let accomplices: [ReplicaID] = equivocators.filter { $0 != primary && $0 != id } + [id]
@@ -49,6 +49,21 @@ struct EquivocationPlan {
     }
     commands.append(.equivocate(id, Equivocation(with: primary)))
     explanation = "both vote for whichever request a replica was sent"
+  }
+
+  /// Names a replica to deceive if the bare command would reach none, as with R3 among four.
+  private mutating func planConflictingVotes(by id: ReplicaID, in world: World) {
+    commands = [.equivocate(id, Equivocation())]
+    guard let replica = world.pbftReplica(id) else { return }
+    let others = world.members.replicas.filter { $0 != id && !world.isCrashed($0) }
+    var deceived = others.filter { replica.shouldDeceive(.replica($0)) }
+    if deceived.isEmpty {
+      guard let last = others.last else { return }
+      deceived = [last]
+      commands = [.equivocate(id, Equivocation(against: last))]
+    }
+    explanation =
+      "\(id) sends false votes to \(EventFormatter.list(deceived)), and true ones to the others"
   }
 
   private mutating func planForPrimary(

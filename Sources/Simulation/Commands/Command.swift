@@ -190,6 +190,10 @@ public struct Equivocation: Hashable, Sendable {
   /// Suppose that the primary proposes A to R1 and B to R2. The primary and this backup then vote
   /// for A in their messages to R1, and for B in their messages to R2.
   public let colludingPrimary: ReplicaID?
+  /// The replica to which a backup sends its false votes, written `against R2`.
+  ///
+  /// If this is nil, they go to the replicas whose ID is above n / 2.
+  public private(set) var deceivedReplica: ReplicaID?
 
   public init(shares: [GroupProposal] = [], votes: Bool = false) {
     self.shares = shares
@@ -201,6 +205,12 @@ public struct Equivocation: Hashable, Sendable {
   public init(with colludingPrimary: ReplicaID) {
     (shares, votes) = ([], false)
     self.colludingPrimary = colludingPrimary
+  }
+
+  /// Creates the behaviour of a backup that sends false votes to one replica, and true ones to the others.
+  public init(against deceivedReplica: ReplicaID) {
+    self.init()
+    self.deceivedReplica = deceivedReplica
   }
 }
 

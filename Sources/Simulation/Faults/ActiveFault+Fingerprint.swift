@@ -19,6 +19,7 @@ extension ActiveFault.Behaviour: Fingerprintable {
     case .equivocation(let plan):
       fingerprint.combine(1, plan.shares, plan.votes)
       if let colludingReplica = plan.colludingPrimary { fingerprint.combine(colludingReplica) }
+      if let deceived = plan.deceivedReplica { fingerprint.combine("against", deceived) }
     case .misconduct(let fault): fingerprint.combine(2, fault)
     }
   }

@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 
 /// The Byzantine behaviour of a faulty replica.
 ///
@@ -149,7 +149,7 @@ extension Replica {
   /// Returns whether `recipient` is a default victim of a fault that deceives part of the cluster.
   ///
   /// The victims are the replicas whose ID is above n / 2. In a cluster of four, that is only R3.
-  func shouldDeceive(_ recipient: Principal) -> Bool {
+  package func shouldDeceive(_ recipient: Principal) -> Bool {
     guard case .replica(let recipientID) = recipient else { return false }
     return recipientID.index > cluster.replicaCount / 2
   }

@@ -42,6 +42,7 @@ extension World {
     if let colludingReplica = equivocation.colludingPrimary {
       try checkCollusion(of: replica, with: colludingReplica)
     }
+    if let deceived = equivocation.deceivedReplica { try check(.replica(deceived)) }
     for share in equivocation.shares {
       try check(.client(share.request.client))
       for recipient in share.replicas { try check(.replica(recipient)) }

@@ -6,8 +6,8 @@ internal import PBFT
 /// to different backups at the same sequence number. It then either falls silent or sends each
 /// backup a matching COMMIT.
 ///
-/// As a backup, it sends votes with a wrong digest to the replicas whose ID is above n / 2. The
-/// others get its true votes.
+/// As a backup, it sends votes with a wrong digest to the replica that `plan` names, or else to
+/// those whose ID is above n / 2. The others get its true votes.
 struct Equivocator: Adversary {
   /// A request and the backups to which it is proposed.
   private typealias RequestAssignment = (request: Request, replicas: [ReplicaID])
@@ -92,14 +92,19 @@ struct Equivocator: Adversary {
     switch message {
     case .prePrepare(let prePrepare, _) where prePrepare.replica == replica.id: return nil
     case .prepare, .commit:
-      guard message.kind == .prepare || !replica.isPrimary, replica.shouldDeceive(recipient) else {
+      guard message.kind == .prepare || !replica.isPrimary, deceives(recipient, as: replica) else {
         return message
       }
       return message.altered(.digest(.bogus, nil), by: replica.signer)
         .altered(.sender(replica.id), by: replica.signer)
-    case .decided: return replica.shouldDeceive(recipient) ? replica.falsified(message) : message
+    case .decided: return deceives(recipient, as: replica) ? replica.falsified(message) : message
     default: return message
     }
+  }
+
+  private func deceives(_ recipient: Principal, as replica: Replica) -> Bool {
+    guard let id = plan.deceivedReplica else { return replica.shouldDeceive(recipient) }
+    return recipient == .replica(id)
   }
 
   /// Returns the conflicting proposals and any COMMITs for them, if they are ready and have not
