@@ -94,6 +94,7 @@ struct CauseFinder {
     switch fact {
     case .message(_, _, _, .copy(.onItsWay, let id)): id.map(delayedMessageIDs.contains) == true
     case .message, .down, .lostDisk, .misbehaves, .ruleOff, .apart, .votedOtherwise,
+      .holdsOtherProposal,
       .otherCheckpoint, .laterViewChange, .otherResult, .readLost, .unusableMAC,
       .invalidRequestMACs:
       true

@@ -138,7 +138,7 @@ extension Reason.Fact {
     case .nobodySuspects: .nobodySuspects
     case .votes: .votes
     case .notYet: .notYet
-    case .votedOtherwise, .otherCheckpoint: .votedOtherwise
+    case .votedOtherwise, .holdsOtherProposal, .awaitsCheckpoint, .otherCheckpoint: .votedOtherwise
     case .notProposed: .notProposed
     case .requestsUnknown: .requestsUnknown
     case .waitsForLower: .waitsForLower

@@ -86,6 +86,10 @@ public struct Reason: Hashable, Sendable {
     case notYet(ReplicaID, Milestone, SequenceNumber)
     /// The replica accepted a different proposal for this sequence number.
     case votedOtherwise(ReplicaID, SequenceNumber)
+    /// The replica holds one proposal for this sequence number, and a correct replica has executed another.
+    case holdsOtherProposal(ReplicaID, SequenceNumber, held: Digest, executed: Digest)
+    /// The replica can fetch the state of this checkpoint, once the others have reached it.
+    case awaitsCheckpoint(ReplicaID, SequenceNumber)
     /// The replica's CHECKPOINT for this sequence number has a different digest.
     case otherCheckpoint(ReplicaID, SequenceNumber)
     /// The primary of the view has proposed nothing for this sequence number.

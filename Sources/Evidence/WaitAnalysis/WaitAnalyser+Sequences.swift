@@ -61,6 +61,7 @@ extension WaitAnalyser {
       $0 > replica.view && $0.epoch == replica.view.epoch ? $0 : nil
     }
     guard replica.isActive, newerViewWithQuorum == nil else {
+      if let reason = whyLeftWithOtherProposal(n, replica) { return reason }
       let wrongViewReason = whyInOtherView(replica, from: newerViewWithQuorum)
       // If no client has sent a request, report that too, because entering the right view would not
       // be enough.

@@ -73,6 +73,23 @@ extension WaitAnalyser {
         : whyCheckpointUnknown(covering: n, replica, checkpointHolders))
   }
 
+  /// Explains a replica that an equivocation has left with a proposal that the others have not chosen.
+  ///
+  /// That it has then timed out alone is a consequence: it could not have executed `n` in the old
+  /// view either, because it accepts only one proposal for `n` in a view (§4.2).
+  func whyLeftWithOtherProposal(_ n: SequenceNumber, _ replica: Replica) -> Reason? {
+    guard world.clusterView.replicasAhead.contains(replica.id), !world.clusterView.isChanging,
+      !world.rulesOff.contains(.stateTransfer), let held = world.digest(at: n, of: replica.id),
+      let other = world.correctReplicas.first(where: { world.lastExecuted(of: $0) >= n }),
+      let executed = world.digest(at: n, of: other), executed != held
+    else { return nil }
+    let interval = world.settings.checkpointInterval
+    let checkpoint = SequenceNumber((n.number + interval - 1) / interval * interval)
+    return Reason(
+      .holdsOtherProposal(replica.id, n, held: held, executed: executed),
+      [Reason(.awaitsCheckpoint(replica.id, checkpoint))])
+  }
+
   /// Explains why a replica has not learned that other replicas have a stable checkpoint at or
   /// above `n`.
   private func whyCheckpointUnknown(

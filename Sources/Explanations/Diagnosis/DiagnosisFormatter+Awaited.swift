@@ -136,7 +136,7 @@ extension DiagnosisFormatter {
     case .notAsked: [.join]
     case .windowFull: [.withinWatermarks]
     case .flowControl: [.flowControl]
-    case .transfer, .outdated: [.stateTransfer]
+    case .transfer, .outdated, .holdsOtherProposal: [.stateTransfer]
     case .viewChanges(_, _, false, _, _): [.newViewTimer]
     case .newViewWaits(_, _, .checkpoint): [.checkpointChoice]
     case .newViewWaits(_, _, .undecided): [.vouchedPrepared]

@@ -175,6 +175,10 @@ extension EventFormatter {
       "\(replica) has not \(phase.name) \(n.label)"
     case .votedOtherwise(let replica, let n):
       "\(replica) has accepted a different request for \(n.label)"
+    case .holdsOtherProposal(let replica, let n, let held, let executed):
+      "\(replica) holds \(name(of: held)) at \(n.label), where others have executed \(name(of: executed))"
+    case .awaitsCheckpoint(let replica, let n):
+      "\(replica) can catch up by state transfer once the others reach checkpoint \(n.number)"
     case .otherCheckpoint(let replica, let n):
       "\(replica)'s CHECKPOINT for \(n.label) has a different digest"
     case .notProposed(let primary, let view, let n):
