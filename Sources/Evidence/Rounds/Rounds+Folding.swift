@@ -37,19 +37,22 @@ extension [Round] {
     var kindsInView: Set<Round.Kind> = []
     var faultyKinds: Set<Round.Kind> = []
     var fates: Set<RoundSummary.Fate> = []
+    var hasSeenConflict = false
     return map { round in
       if round.kind == .newView { kindsInView = [] }
       let hasNewFate: Bool =
         round.networkFaults(under: configuration).count { fates.insert($0).inserted } > 0
       let hasNewTurn: Bool =
         (round.showsMisbehaviour || round.needsResend) && faultyKinds.insert(round.kind).inserted
-      let isNewFault: Bool = hasNewFate || hasNewTurn
+      let isFirstConflict: Bool = round.hasConflictingProposals && !hasSeenConflict
+      hasSeenConflict = hasSeenConflict || isFirstConflict
+      let isNewFault: Bool = hasNewFate || hasNewTurn || isFirstConflict
       let isFirstInView: Bool = kindsInView.insert(round.kind).inserted
       let repeats: Int = counts[round.kind, default: 0]
       counts[round.kind] = repeats + 1
       if round.isOrdinary, !isFirstInView, !isNewFault { return 0 }
       let base: Int = repeats > 1 ? Swift.min(round.kind.importance, 1) : round.kind.importance
-      return 1 + base + (repeats == 0 ? 2 : 0) + (isNewFault ? 4 : 0)
+      return 1 + base + (repeats == 0 ? 2 : 0) + (isNewFault ? 4 : 0) + (isFirstConflict ? 4 : 0)
     }
   }
 }
@@ -79,6 +82,15 @@ extension Round {
   }
 
   fileprivate var needsResend: Bool { events.contains { $0.kind == .retransmission } }
+
+  fileprivate var hasConflictingProposals: Bool {
+    let proposals = events.filter { $0.kind == .proposal }
+    return proposals.contains { one in
+      proposals.contains {
+        $0.view == one.view && $0.sequence == one.sequence && $0.digest != one.digest
+      }
+    }
+  }
 
   fileprivate var showsMisbehaviour: Bool {
     events.contains { event in
