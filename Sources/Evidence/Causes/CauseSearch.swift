@@ -15,7 +15,7 @@ package struct CauseSearch: Sendable {
   package init(for outcome: Outcome, in history: History, maxSteps: Int = 1_000_000) {
     assert(history.end >= outcome.world.step, "the history must reach the outcome")
     self.maxSteps = maxSteps
-    var start: World = history.world(at: 0)
+    var start: World = history.world(at: outcome.firstReplayedStep)
     start.useSignatureScheme(.ideal)
     self.outcome = outcome
     self.history = history
@@ -23,8 +23,8 @@ package struct CauseSearch: Sendable {
     reading = TraceReading(of: outcome, in: history)
     let lastRequest: Int? =
       outcome.world.loadInterval == nil ? nil : outcome.report.requests.lastRequest?.step
-    recording = RecordedRun(
-      history.recordedActions(upTo: max(outcome.questionEnd, lastRequest ?? 0)), from: start)
+    let lastStep = max(outcome.questionEnd, lastRequest ?? 0)
+    recording = RecordedRun(history.recordedActions(after: start.step, upTo: lastStep), from: start)
   }
 
   /// Takes about this many steps; returns nil until the causes are known.

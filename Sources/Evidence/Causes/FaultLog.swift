@@ -30,6 +30,16 @@ struct FaultLog: Sendable {
     }
   }
 
+  /// Takes the history's next step in `world`, adds it, and returns its events.
+  mutating func addNextStep(of world: inout World, in history: History) -> [TraceEvent] {
+    let primary = history.hasCommand(after: world.step) ? world.currentPrimary : nil
+    world.deviations = []
+    let events = history.advance(&world)
+    add(events, in: world, primary: primary)
+    world.deviations = nil
+    return events
+  }
+
   /// Adds the step that led to `world`; `primary` is the primary before it, if it is a command.
   mutating func add(_ events: [TraceEvent], in world: World, primary: ReplicaID?) {
     // A command that is meant for another protocol, or finds no message, has no further event.

@@ -53,8 +53,8 @@ struct FaultReplays: Sendable {
     let firstFaultEntry: Int? = faults.first?.commandEvents.first.flatMap { indicesByStep[$0.step] }
     limits = ResultReplay.Limits(
       earliestEnd: outcome.world.now, ignoresViolations: outcome.earlierViolation != nil)
-    prefix = PartialReplay(
-      Array(entries.prefix(firstFaultEntry ?? 0)), leavingOut: [], from: start)
+    prefix = PartialReplay(firstFaultEntry == nil ? [] : entries, leavingOut: [], from: start)
+    prefix.pausesBeforeEntry = firstFaultEntry
     let isLoaded: Bool = outcome.world.loadInterval != nil
     prefix.progress = RunProgress(
       of: start, from: outcome.report.startTime,

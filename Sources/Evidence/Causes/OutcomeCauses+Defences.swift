@@ -92,19 +92,25 @@ extension OutcomeCauses {
           }
       }
     }
-    let affected: [RunFault] = undefended.map { faults[$0] }.filter {
-      hinders($0, [.propose, .vote])
-    }
     let quorums: [QuorumOverlap.Quorum] =
       outcome.progress.executed[last.name].map(outcome.votes.executions) ?? []
+    func isCrashOfVoter(_ fault: RunFault) -> Bool {
+      guard case .crash(let id) = fault.command, !quorums.isEmpty else { return false }
+      return quorums.allSatisfy { $0.members.contains(id) }
+    }
+    func removesVotes(_ fault: RunFault) -> Bool {
+      hinders(fault, [.propose, .vote]) && !isCrashOfVoter(fault)
+    }
+    add(.earlierVotes) { hinders($0, [.propose, .vote]) && isCrashOfVoter($0) && $0.isInForce }
+    let affected: [RunFault] = faults[undefended].filter(removesVotes)
     let quorum: QuorumOverlap.Quorum? = quorums.first { quorum in
       quorum.step < last.acceptance.step
         && affected.allSatisfy { $0.isOutside(quorum.members.map(Principal.replica)) }
     }
     if !quorums.isEmpty {
       add(
-        .otherVotes(quorum: quorum.map { Array($0.members.prefix(outcome.world.cluster.quorum)) })
-      ) { hinders($0, [.propose, .vote]) }
+        .otherVotes(quorum: quorum.map { Array($0.members.prefix(outcome.world.cluster.quorum)) }),
+        against: removesVotes)
     }
     add(.otherReplies(last.repliers)) {
       hinders($0, [.answer])

@@ -43,8 +43,11 @@ extension OutcomeCauses {
       mattering.contains { $0[.delayed] != nil }
       && mattering.allSatisfy { $0[.delayed] != nil || $0.isCrash }
     if isAboutTiming, !isViewChangeAttacked { return }
+    let ofSlowest = unfinished.first { $0.sequence == slowest }
+    // Under traffic, some other request is always unfinished, and the caption is not about it.
+    guard world.loadInterval == nil else { return overlap = ofSlowest }
     overlap =
-      unfinished.first { $0.sequence == slowest } ?? unfinished.last
+      ofSlowest ?? unfinished.last
       ?? (isViewChangeAttacked || rescue == nil ? changes.last : nil)
   }
 }

@@ -12,6 +12,8 @@ package struct OutcomeCauses: Sendable {
     case joinThreshold(Int)
     /// The request needed none of the affected votes; the quorum is given if it has no affected replica.
     case otherVotes(quorum: [ReplicaID]?)
+    /// Every quorum has a vote that the replica had sent before it crashed.
+    case earlierVotes
     case otherReplies([ReplicaID])
     /// A backup passed the request on to the primary (§4.1).
     case relay(TracedMessage)
@@ -135,9 +137,11 @@ package struct OutcomeCauses: Sendable {
         faults[id].node == .replica(outcome.world.settings.primary(of: next))
     }
     for id in setUp(among: faults, of: outcome.question) { faults[id].isSetUp = true }
-    // In logs that were set up by hand, the moment of a crash means nothing.
+    // In logs that were set up by hand, the moment of a crash means nothing. Nor does it for a
+    // request that was sent long after the crash.
     let isSetUpByHand: Bool = faults.contains { $0.command == .endView }
-    guard let request = outcome.explainedRequest, !isSetUpByHand else { return faults }
+    guard let request = outcome.explainedRequest, !isSetUpByHand, !outcome.followsLaterRequests
+    else { return faults }
     for id in faults.ids {
       faults[id].crashPoint = reading.timeline.crashPoint(
         of: faults[id], for: request, in: outcome.world.settings.protocol)

@@ -49,7 +49,7 @@ struct ResultReplay: Sendable {
   }
 
   private var end: Instant {
-    max(progress.lastAdvance.time + OutcomeTrial.stallTime, limits.earliestEnd)
+    max(progress.lastAdvance.time + world.stallTime, limits.earliestEnd)
   }
 
   private mutating func run(upTo lastStep: Int) -> RunResult.Ending? {
@@ -67,6 +67,7 @@ struct ResultReplay: Sendable {
       if let ending = violation ?? (isAnswered ? .settled : limits.endingWithoutProgress) {
         return ending
       }
+      if world.timeoutShorterThanAnyMessage != nil { return .stalled }
       lookAhead = TrialRun(pastStallOf: progress, in: world)
       break
     }

@@ -95,6 +95,14 @@ package struct RunFault: Sendable {
     return ends.count == 1 ? ends[0] : nil
   }
 
+  /// The two ends of a link that it cuts in both directions; empty for any other fault.
+  package var separatedNodes: [Principal] {
+    guard case .cut(let links) = command, links.bothWays, links.filter == .everything,
+      let from = links.from, let to = links.to
+    else { return [] }
+    return [from, to]
+  }
+
   func isAt(_ replica: ReplicaID?) -> Bool {
     guard let replica else { return false }
     return (node ?? cutOffNode) == .replica(replica)

@@ -30,12 +30,8 @@ struct TraceReading: Sendable {
   mutating func advance(steps count: Int, in history: History) -> Bool {
     for _ in 0..<min(count, steps.upperBound - world.step) {
       if world.step == steps.lowerBound { faultLog.beginQuestion(primary: world.currentPrimary) }
-      let primary: ReplicaID? =
-        history.hasCommand(after: world.step) ? world.currentPrimary : nil
       recogniseEndView(in: history)
-      world.deviations = []
-      let events: [TraceEvent] = history.advance(&world)
-      faultLog.add(events, in: world, primary: primary)
+      let events = faultLog.addNextStep(of: &world, in: history)
       guard world.step > steps.lowerBound else { continue }
       links.add(events)
       timeline.add(events, in: world, delayedMessageIDs: faultLog.delayedMessageIDs)

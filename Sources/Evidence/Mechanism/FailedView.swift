@@ -112,7 +112,7 @@ extension MechanismBuilder {
   }
 
   private func obstacle(before timer: TimerRun, in before: World) -> Obstacle? {
-    if let obstacle = clusterObstacle(in: before) ?? Obstacle(leftViewIn: before) {
+    if let obstacle = Obstacle(toWholeClusterIn: before) ?? Obstacle(leftViewIn: before) {
       return obstacle
     }
     if let late = lateMessage(for: timer, in: before) { return .lateMessage(late) }

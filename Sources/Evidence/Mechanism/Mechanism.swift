@@ -22,8 +22,8 @@ package struct Mechanism: Sendable {
     case tolerated([FaultID], OutcomeCauses.Defence?)
     /// The faults leave no quorum, but only once the request has its votes.
     case tooLateToStop([FaultID])
-    /// This many faults have met no message.
-    case idleFaults(Int)
+    /// This many faults have met no message; unless `isFinal`, later traffic may yet meet them.
+    case idleFaults(Int, isFinal: Bool)
     case defence(OutcomeCauses.Defence)
 
     // Why a request waits
@@ -89,6 +89,14 @@ package struct Mechanism: Sendable {
     case unfinishedViewChange(View)
     case order([RequestName])
     case clusterSize
+
+    // What becomes of later traffic
+    case keepLagging([ReplicaID], isThroughout: Bool)
+    case laterRequestsSlower(upTo: Duration)
+    case laterRequestsFaster(atMost: Duration)
+    case laterViewChanges(Int, until: Instant)
+    /// The traffic was followed only up to this time, which may be too early for a fault to show.
+    case limitedHorizon(Instant)
   }
 
   /// The views that fail after the first.

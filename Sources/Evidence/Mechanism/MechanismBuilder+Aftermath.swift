@@ -16,12 +16,14 @@ extension MechanismBuilder {
         isEssential: isEssential && (outcome.comparison == nil || finding.kind == .readAnswered))
     }
     let transfer: RunFinding? = outcome.report[.stateFetched]
-    if let transfer {
+    if let transfer, transfer.nodes.contains(where: keepsLagging) {
+      add(.finding(transfer))
+    } else if let transfer {
       let resultStep: Int = outcome.report.requests.slowest?.acceptance.step ?? 0
       let isBeforeResult: Bool = causes.isDelayed && transfer.first.step < resultStep
       add(.stateTransfer(transfer.first, transfer.nodes, isBeforeResult: isBeforeResult))
     }
-    let catchUps: [TraceEvent] = causes.catchUps.filter { event in
+    let catchUps: [TraceEvent] = causes.catchUps.filter(endsLagForGood).filter { event in
       !(transfer?.nodes ?? []).contains { $0 == event.kind.participant }
     }
     if !catchUps.isEmpty, !causes.isDelayed || causes.result.hasViewChanged {

@@ -44,7 +44,7 @@ extension MechanismBuilder {
   }
 
   var obstacleToNextRequest: Obstacle? {
-    let obstacle: Obstacle? = clusterObstacle(in: world)
+    let obstacle: Obstacle? = Obstacle(toWholeClusterIn: world)
     return if case .fullLog = obstacle { nil } else { obstacle }
   }
 
@@ -65,7 +65,7 @@ extension MechanismBuilder {
     let before: World? = causes.rescue.flatMap {
       $0.endsWait ? history.world(at: $0.event.step - 1) : nil
     }
-    let obstacle: Obstacle? = before.flatMap(clusterObstacle)
+    let obstacle: Obstacle? = before.flatMap(Obstacle.init(toWholeClusterIn:))
     let ids: [FaultID] = (slowing + faults(behind: obstacle, at: before?.step ?? 0)).uniqued()
     let need: QuorumNeed? = addFaultsAndQuorum(ids, among: ids)
     let isRejected: Bool = addRejection(of: ids)
@@ -145,6 +145,8 @@ extension MechanismBuilder {
         .tolerated(rest, nil), stating: rest,
         isEssential: count == 0 || world.guarantee.exceedsTolerance)
     }
-    if acting.isEmpty, !all.isEmpty { add(.idleFaults(all.count), stating: all) }
+    if acting.isEmpty, !all.isEmpty {
+      add(.idleFaults(all.count, isFinal: !isHorizonLimited), stating: all)
+    }
   }
 }

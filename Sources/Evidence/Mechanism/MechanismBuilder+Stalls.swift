@@ -22,7 +22,9 @@ extension MechanismBuilder {
     let count: Int = outcome.progress.viewStartsAfterFailure.count {
       $0.event.step > outcome.progress.lastAdvance.step
     }
-    if count > 0 { add(.futileViewChanges(count), isEssential: false) }
+    if count > 0, lastingObstacle != .viewsTooShort {
+      add(.futileViewChanges(count), isEssential: false)
+    }
   }
 
   private func addReplicasWithoutTimer(before view: View) {

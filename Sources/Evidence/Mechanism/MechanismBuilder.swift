@@ -34,6 +34,7 @@ final class MechanismBuilder {
     case .settled:
       if causes.result.hasViewChanged { explainViewChange() } else { explainResultInOneView() }
       addAftermath()
+      addLaterTraffic()
       addStartOfWait()
     }
     return Mechanism(entries: entries)
@@ -203,15 +204,6 @@ final class MechanismBuilder {
     default: return []
     }
   }
-
-  /// Finds what keeps the whole cluster from ordering requests in a state of the run.
-  func clusterObstacle(in state: World) -> Obstacle? {
-    if let obstacle = Obstacle(tooFewRunningIn: state) { return obstacle }
-    for case .partition(let sides) in state.networkFaults.map(\.command) {
-      if let obstacle = Obstacle(partition: sides, in: state) { return obstacle }
-    }
-    return Obstacle(fullLogIn: state)
-  }
 }
 
 extension Mechanism.Fact {
@@ -243,8 +235,11 @@ extension RunFault {
     return links.matches(Link(copy.from, copy.to)) && links.filter.matches(copy.message)
   }
 
-  /// Returns whether both were given together, and do the same to the same kinds of message.
+  /// Returns whether both were given together, and cut one node off or do the same to the same kind of message.
   fileprivate func isPartner(of other: RunFault) -> Bool {
+    if separatedNodes.contains(where: other.separatedNodes.contains) {
+      return commandEvents[0].time == other.commandEvents[0].time
+    }
     guard node == nil, other.node == nil, let own = acts.first, let others = other.acts.first else {
       return false
     }

@@ -22,6 +22,8 @@ package enum Obstacle: Hashable, Sendable {
   case otherTimestamp(SequenceNumber)
   /// The request is under way when a view-change timer expires.
   case shortTimeout(Duration)
+  /// The timeout never grows, and is shorter than the latency of any message.
+  case viewsTooShort
   /// What a diagnosis finds to be missing; the request is given if replicas hold different ones.
   case missing(Reason.Fact, for: Digest? = nil)
   /// In VR and Multi-Paxos, the votes go only to the leader, which has crashed.
@@ -48,9 +50,21 @@ package enum Obstacle: Hashable, Sendable {
       self = .tooFewReplies
     } else if let obstacle = Obstacle(tooFewRunningIn: world) {
       self = obstacle
+    } else if world.timeoutShorterThanAnyMessage != nil, progress.viewStartsAfterFailure.count > 1 {
+      self = .viewsTooShort
     } else {
       self.init(fullLogIn: world)
     }
+  }
+
+  /// Finds what keeps the whole cluster from ordering requests.
+  init?(toWholeClusterIn world: World) {
+    var obstacle = Obstacle(tooFewRunningIn: world)
+    for case .partition(let sides) in world.networkFaults.map(\.command) {
+      obstacle = obstacle ?? Obstacle(partition: sides, in: world)
+    }
+    guard let found = obstacle ?? Obstacle(fullLogIn: world) else { return nil }
+    self = found
   }
 
   init?(tooFewRunningIn world: World) {

@@ -21,6 +21,12 @@ package struct Outcome: Sendable {
   /// The step from which the run was left to itself.
   let questionEnd: Int
   let question: AskedQuestion?
+  /// No fault comes before this step, so replays can start from it.
+  let firstReplayedStep: Int
+  /// Whether the traffic was followed beyond the current requests, because later ones fare differently.
+  package let followsLaterRequests: Bool
+  /// Nil unless the run settles under load.
+  let laterTraffic: LaterTraffic?
   /// The first few waits that remain.
   package internal(set) var waits: [Wait] = []
   package internal(set) var remedy: Remedy?
@@ -31,7 +37,7 @@ package struct Outcome: Sendable {
   package var progress: RunProgress { report.progress }
 
   /// The request that an explanation follows: the first that is left waiting, or else the slowest.
-  var explainedRequest: RequestName? {
+  package var explainedRequest: RequestName? {
     report.requests.waiting.first ?? report.requests.slowest?.name
   }
 

@@ -3,18 +3,19 @@ package import Simulation
 
 /// Finds the outcome of a history's current branch, on a copy and a few events at a time.
 ///
-/// The trial replays the branch from its start, because an outcome also covers what has happened
-/// since the cluster was last at rest.
+/// The trial replays the branch, because an outcome also covers what has happened since the cluster
+/// was last at rest. It leaves out only the healthy traffic before the first fault.
 package struct OutcomeTrial: Sendable {
   private indirect enum Stage: Sendable {
     case running
     case lookingAhead(TrialRun, stalledFor: Duration)
+    case followingLaterTraffic(LaterTrafficTrial)
     case findingRemedy(LookAhead, Outcome)
     case comparingSettings(Outcome)
     case finished(Outcome)
   }
 
-  /// The least time without progress after which a run counts as stalled.
+  /// The usual time without progress after which a run counts as stalled.
   package static let stallTime: Duration = .seconds(60)
 
   @CopyOnWrite private var history: History
@@ -26,7 +27,11 @@ package struct OutcomeTrial: Sendable {
   private var stage: Stage = .running
   private var world: World
   private var report: RunReport
-  private var votes: VoteLog = VoteLog()
+  private var votes: VoteLog
+  /// Kept only under load, to notice a fault that first acts on a later request.
+  private var faultLog: FaultLog?
+  private var laterTraffic: LaterTraffic?
+  private let endOfHealthyTraffic: Int?
   private var commands: [RepeatedRun.TimedCommand] = []
   private var questionEnd: Instant = .start
   /// The gravest violation from before the question, which does not end the run.
@@ -37,10 +42,13 @@ package struct OutcomeTrial: Sendable {
   private var awaitsRequest: Bool
   /// The pending requests may be past the reach of a fault that has just been injected, so the next one is followed too.
   private var awaitsNextRequest: Bool
+  /// If later traffic changes the outcome at this step, all requests up to the next one are followed.
+  private var stepOfLaterChange: Int?
   /// The run goes on at least until this time, at which a look-ahead expects a result.
   private var earliestEnd: Instant
   /// The last state that is worth showing if nothing of interest follows it.
   @CopyOnWrite private var fallback: (world: World, report: RunReport)?
+  private var faultLogAtFallback: FaultLog?
   /// The state at the violation, or at the question if that came later.
   @CopyOnWrite private var stateAtViolation: (world: World, report: RunReport)?
   private var lastCommandStep: Int = 0
@@ -58,8 +66,13 @@ package struct OutcomeTrial: Sendable {
     var first: Int = question?.followUpStart ?? history.step
     while history.hasCommand(after: first - 1) { first -= 1 }
     latestStart = first
-    world = history.world(at: 0)
+    // A comparison of settings repeats the whole run, and is not made under load.
+    let isCompared = defaults != nil && history.world.loadInterval == nil
+    endOfHealthyTraffic = isCompared ? nil : history.endOfHealthyTraffic
+    // Some earlier steps are replayed too, for the votes and view changes that are under way.
+    world = history.world(at: max((endOfHealthyTraffic ?? 0) - History.snapshotInterval, 0))
     world.useSignatureScheme(.ideal)
+    votes = world.step == 0 ? VoteLog() : VoteLog(from: world)
     start = world
     report = RunReport(from: world, following: nil)
     earliestEnd = history.world.now
@@ -73,6 +86,7 @@ package struct OutcomeTrial: Sendable {
     pending = requests.isEmpty ? nil : Set(requests)
     awaitsNextRequest =
       !requests.isEmpty && history.hasCommand(after: history.step - 1)
+    faultLog = awaitsRequest ? FaultLog(world.configuration.settings) : nil
   }
 
   package var time: Instant { world.now }
@@ -100,6 +114,14 @@ package struct OutcomeTrial: Sendable {
           result.hasReachedLimit ? .undecided(after: duration) : .stalled(for: duration),
           mayNeedRemedy: result.ending != .undecided)
       }
+    case .followingLaterTraffic(var trial):
+      switch trial.advance(events: events, in: history) {
+      case nil: stage = .followingLaterTraffic(trial)
+      case .changesOutcome(let step): startAgain(followingRequestsUpTo: step)
+      case .finished(let traffic):
+        laterTraffic = traffic
+        conclude(.settled, mayNeedRemedy: true)
+      }
     case .findingRemedy(var lookAhead, var outcome):
       lookAhead.eventBudget = 10 * events
       do throws(LookAhead.Unfinished) {
@@ -117,8 +139,17 @@ package struct OutcomeTrial: Sendable {
     return nil
   }
 
+  private mutating func startAgain(followingRequestsUpTo step: Int) {
+    assert(step > stepOfLaterChange ?? 0, "each start must follow more requests")
+    self = OutcomeTrial(
+      history, answering: question, comparingWith: defaults, findsRemedies: findsRemedies)
+    stepOfLaterChange = step
+    awaitsNextRequest = true
+  }
+
   /// Takes one step, unless the run has ended.
   private mutating func step() -> Outcome.Ending? {
+    let history = history
     let action: RecordedAction? = history.recordedAction(after: world.step)
     let next: PendingEvent? = world.nextEvent
     let isCommand: Bool = action?.isCommand ?? false
@@ -126,9 +157,11 @@ package struct OutcomeTrial: Sendable {
       return ending
     }
     if world.step == question?.followUpStart { earlierViolation = report.progress.violation }
-    if isCommand, startsReport { report.restart(from: world, following: nil) }
+    if world.step == endOfHealthyTraffic || isCommand && startsReport {
+      report.restart(from: world, following: nil)
+    }
     let before: World? = awaitsRequest ? world : nil
-    let events: [TraceEvent] = history.advance(&world)
+    let events = faultLog?.addNextStep(of: &world, in: history) ?? history.advance(&world)
     let findingCount: Int = report.findingCount
     if awaitsRequest, let before { startReport(ifRequestIn: events, before) }
     if awaitsNextRequest, world.step > history.step { followNextRequest(in: events) }
@@ -140,7 +173,8 @@ package struct OutcomeTrial: Sendable {
     votes.add(events, under: world.settings)
     report.add(events, in: world)
     if world.step >= history.step {
-      updateFallback(hasNewFinding: report.findingCount > findingCount)
+      // Traffic brings new findings without end, and `LaterTrafficTrial` decides which of them matter.
+      updateFallback(hasNewFinding: world.loadInterval == nil && report.findingCount > findingCount)
     }
     return nil
   }
@@ -168,7 +202,7 @@ package struct OutcomeTrial: Sendable {
   private mutating func followNextRequest(in events: [TraceEvent]) {
     for case .observed(_, .requested(let request)) in events.map(\.kind) {
       report.follow(RequestName(request))
-      awaitsNextRequest = false
+      awaitsNextRequest = world.step <= stepOfLaterChange ?? 0
     }
   }
 
@@ -188,6 +222,7 @@ package struct OutcomeTrial: Sendable {
       fallback = nil
     } else if fallback == nil || hasNewFinding || report.progress.lastAdvance.step == world.step {
       fallback = (world, report)
+      faultLogAtFallback = faultLog
     }
   }
 
@@ -207,7 +242,7 @@ package struct OutcomeTrial: Sendable {
       if isAnswered { return .settled }
       return world.step < history.end ? nil : .stalled(for: nil)
     }
-    let end: Instant = max(report.progress.lastAdvance.time + Self.stallTime, earliestEnd)
+    let end: Instant = max(report.progress.lastAdvance.time + world.stallTime, earliestEnd)
     guard due > end else { return nil }
     if isAnswered { return .settled }
     // Under load, the request to follow may be yet to come.
@@ -225,8 +260,16 @@ package struct OutcomeTrial: Sendable {
       if let end { (world, report) = end }
       return conclude(.violated(violation), mayNeedRemedy: false)
     }
-    if let fallback { (world, report) = fallback }
-    guard case .stalled(let duration?) = ending else {
+    if let fallback {
+      (world, report) = fallback
+      faultLog = faultLogAtFallback
+    }
+    if ending == .settled, world.loadInterval != nil, let faultLog {
+      stage = .followingLaterTraffic(
+        LaterTrafficTrial(from: world, after: report.progress, faultLog))
+      return
+    }
+    guard case .stalled(let duration?) = ending, world.timeoutShorterThanAnyMessage == nil else {
       return conclude(ending, mayNeedRemedy: true)
     }
     stage = .lookingAhead(TrialRun(pastStallOf: report.progress, in: world), stalledFor: duration)
@@ -235,7 +278,9 @@ package struct OutcomeTrial: Sendable {
   private mutating func conclude(_ ending: Outcome.Ending, mayNeedRemedy: Bool) {
     var outcome: Outcome = Outcome(
       ending: ending, world: world, report: report, votes: votes,
-      questionEnd: min(max(history.step, lastCommandStep), world.step), question: question)
+      questionEnd: min(max(history.step, lastCommandStep), world.step), question: question,
+      firstReplayedStep: start.step, followsLaterRequests: stepOfLaterChange != nil,
+      laterTraffic: laterTraffic)
     if let defaults, world.violations.isEmpty, world.loadInterval == nil {
       outcome.comparison = SettingComparison(
         commands, from: start, defaults: defaults,

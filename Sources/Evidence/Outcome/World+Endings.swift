@@ -13,6 +13,23 @@ extension World {
     settings.rotationInterval != nil && pendingTimers.contains { $0.name == .rotate }
   }
 
+  /// The longest timeout, if none grows (§4.5.2) and each expires before any message can arrive.
+  ///
+  /// Every view then fails like the one before, so that looking further ahead shows nothing new.
+  var timeoutShorterThanAnyMessage: Duration? {
+    guard rulesOff.contains(.backOff), supports(.certificates),
+      let longest = members.replicas.map(currentTimeout).max(), longest < configuration.leastLatency
+    else { return nil }
+    return longest
+  }
+
+  /// The least time without progress after which a run counts as stalled.
+  var stallTime: Duration {
+    guard let timeout = timeoutShorterThanAnyMessage else { return OutcomeTrial.stallTime }
+    // That leaves time for dozens of views, and for the client's resends.
+    return max(timeout.doubled(6), settings.clientTimeout.doubled(2), .seconds(1))
+  }
+
   /// Returns whether the correct replicas have executed `sequence`, and have nothing left to do.
   func hasSettled(upTo sequence: SequenceNumber) -> Bool {
     let isLoaded: Bool = loadInterval != nil

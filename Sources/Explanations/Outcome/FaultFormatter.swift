@@ -234,13 +234,3 @@ extension Duration {
     return EventFormatter.decimalSeconds(microseconds, atLeast: 1) + " s"
   }
 }
-
-extension RunFault {
-  /// The two ends of a link that it cuts in both directions; empty for any other fault.
-  fileprivate var separatedNodes: [Principal] {
-    guard case .cut(let links) = command, links.bothWays, links.filter == .everything,
-      let from = links.from, let to = links.to
-    else { return [] }
-    return [from, to]
-  }
-}

@@ -93,6 +93,7 @@ extension MechanismFormatter {
       "the request is executed at \(n.label), but the client expects another timestamp in the replies"
     case .shortTimeout(let timeout):
       "the request takes longer than the timeout of \(timeout.textInLargestUnit)"
+    case .viewsTooShort: "each view ends before its messages arrive"
     case .tooFewHaveProposal(let ids, _) where ids.count == 1:
       "no \(formatter.terms.backup) gets a valid proposal"
     case .tooFewHaveProposal(let ids, let quorum):

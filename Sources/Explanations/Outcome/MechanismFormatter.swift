@@ -25,7 +25,9 @@ struct MechanismFormatter {
     case .noTimer(let ids): ["\(ids.with("have", "has")) no timer running"]
     case .repeatedVotes(let id, let voters):
       ["\(id) counts the COMMIT of \(voters.names) more than once"]
-    case .idleFaults(let count):
+    case .idleFaults(let count, isFinal: false):
+      ["the \(count == 1 ? "fault has" : "faults have") met no message yet"]
+    case .idleFaults(let count, _):
       ["the \(count == 1 ? "fault affects" : "faults affect") no message in this run"]
     case .defence(let defence): [words.clause(defence)]
     case .requestSent(let client, let time): ["\(client) asks at \(formatter.secondsText(time))"]
@@ -94,6 +96,18 @@ struct MechanismFormatter {
     case .unfinishedViewChange(let view): ["the change to \(formatter.label(view)) is unfinished"]
     case .order(let requests): [order(requests)]
     case .clusterSize: [size(formatter.cluster)]
+    case .keepLagging(let ids, isThroughout: true):
+      ["\(ids.with("stay")) behind while the traffic runs"]
+    case .keepLagging(let ids, _): ["\(ids.with("fall")) behind at times"]
+    case .laterRequestsSlower(let latency): ["later requests take up to \(words.seconds(latency))"]
+    case .laterRequestsFaster(let latency):
+      ["later requests finish within \(words.seconds(latency))"]
+    case .laterViewChanges(let count, let end):
+      [
+        "\(pluralised(count, "more " + words.viewChangeNoun)) \(count == 1 ? "follows" : "follow") by \(formatter.secondsText(end))"
+      ]
+    case .limitedHorizon(let end):
+      ["the traffic was followed only until \(formatter.secondsText(end))"]
     }
   }
 

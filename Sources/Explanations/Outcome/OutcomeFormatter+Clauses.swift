@@ -43,6 +43,7 @@ extension OutcomeFormatter {
     case .otherVotes(let quorum?):
       "\(quorum.map(Principal.replica).with("are", "is")) a quorum of \(quorum.count)"
     case .otherVotes: "the other votes make a quorum of \(world.settings.voteThresholds.quorum)"
+    case .earlierVotes: "the votes already sent still count"
     case .oneOperation(let operation): "only one of them is executed (\(operation))"
     case .relay(let copy): "\(copy.from) forwards the request to \(copy.to)"
     case .otherReplies(let ids):

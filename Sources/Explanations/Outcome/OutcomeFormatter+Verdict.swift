@@ -87,6 +87,9 @@ extension OutcomeFormatter {
     if Set(clients).count == clients.count, !isLoaded {
       return "\(clients.names) get their results within \(time)"
     }
+    if outcome.followsLaterRequests {
+      return "the next \(clients.count) requests finish, each within \(time)"
+    }
     return
       "\(clients.count == 2 ? "both" : "all \(clients.count)") \(isLoaded ? "current " : "")requests finish, each within \(time)"
   }

@@ -19,6 +19,12 @@ struct ActionList: Sendable {
       if case .command = $0.action { true } else { false }
     }?.index
   }
+
+  /// Returns the actions other than `.step` in a range, without reading the steps between.
+  func nonStepActions(in range: Range<Int>) -> ArraySlice<(index: Int, action: History.Action)> {
+    let first = nonStepActions.partitionPoint { $0.index >= range.lowerBound }
+    return nonStepActions[first...].prefix { $0.index < range.upperBound }
+  }
 }
 
 extension ActionList: RandomAccessCollection {

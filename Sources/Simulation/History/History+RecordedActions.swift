@@ -25,13 +25,14 @@ extension History {
   {
     let branch = branches[branch]
     var result: [RecordedAction] = []
-    for action in branch.actions[(first - branch.forkStep)..<(last - branch.forkStep)] {
-      if action == .step, case .steps(let count)? = result.last {
-        result[result.count - 1] = .steps(count + 1)
-      } else {
-        result.append(RecordedAction(action))
-      }
+    let indices = (first - branch.forkStep)..<(last - branch.forkStep)
+    var next = indices.lowerBound
+    for (index, action) in branch.actions.nonStepActions(in: indices) {
+      if index > next { result.append(.steps(index - next)) }
+      result.append(RecordedAction(action))
+      next = index + 1
     }
+    if indices.upperBound > next { result.append(.steps(indices.upperBound - next)) }
     return result
   }
 

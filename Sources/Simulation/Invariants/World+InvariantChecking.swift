@@ -45,11 +45,13 @@ extension World {
     case .requested(let request):
       if recordingOptions.contains(.fullHistory) {
         runRecord.requests[request.client.index].append(request)
+        recordSending(of: RequestName(request))
       }
     case .accepted(let timestamp, let result, _):
       guard case .client(let client) = owner, recordingOptions.contains(.fullHistory) else {
         return
       }
+      recordResult(of: RequestName(client, timestamp))
       // With several requests outstanding, results may arrive out of timestamp order.
       while runRecord.acceptedResults[client.index].count < timestamp.number {
         runRecord.acceptedResults[client.index].append(nil)

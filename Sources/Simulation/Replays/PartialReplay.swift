@@ -17,6 +17,8 @@ package struct PartialReplay: Sendable {
   /// If set, it follows the replay, which must then have no condition.
   package var progress: RunProgress?
   package private(set) var world: World
+  /// If set, the replay ends just before the time of this entry.
+  package var pausesBeforeEntry: Int?
   /// The entry from which the replay draws its random numbers from another seed.
   private var reseeding: (index: Int, seed: UInt64)?
   private var entries: [RecordedRun.Entry]
@@ -53,6 +55,7 @@ package struct PartialReplay: Sendable {
     var copy: PartialReplay = self
     (copy.entries, copy.omittedIndices, copy.reseeding) = (entries, omittedIndices, reseeding)
     (copy.commands, copy.wasConditionMet, copy.hasDiverged) = ([], nil, !rules.isEmpty)
+    copy.pausesBeforeEntry = nil
     for rule in rules { _ = try? copy.world.perform(.rule(rule, isOn: true)) }
     return copy
   }
@@ -70,6 +73,7 @@ package struct PartialReplay: Sendable {
         ? entry.time : Instant(microseconds: entry.time.microseconds - 1)
       guard run(to: fastForwardTime, maxEvents: commandLimit - commands.count) == .noEventDue
       else { return }
+      if entryIndex == pausesBeforeEntry { return wasConditionMet = true }
       guard run(to: entry.time, maxEvents: entry.precedingEventCount) != .reachedGoal else {
         return
       }

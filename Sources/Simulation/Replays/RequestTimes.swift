@@ -42,6 +42,13 @@ package struct RequestTimes: Sendable {
     followed?.contains(name) ?? !sentAfterPeriod.contains(name)
   }
 
+  /// Also measures the requests that are already waiting, and counts their messages from now on.
+  package mutating func includeOpenRequests(of world: World) {
+    for request in world.runRecord.openRequests {
+      starts[request.name] = (request.sendStep, request.sendTime, messageCount)
+    }
+  }
+
   mutating func add(_ event: TraceEvent) {
     switch event.kind {
     case .send, .duplicate: messageCount += 1

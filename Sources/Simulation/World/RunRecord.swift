@@ -17,6 +17,8 @@ struct RunRecord: Equatable, Sendable {
   /// option `.fullHistory` is on.
   var requests: [ChunkedList<Request>]
   var acceptedResults: [ChunkedList<String?>]
+  /// Those of `requests` that have no result yet, oldest first.
+  var openRequests: [OpenRequest] = []
   /// For each replica, the protocol rules that have caused it to refuse a message at least once.
   var rulesCausingRejection: [RuleSet]
   /// How often each protocol rule led to each outcome, such as accepting or refusing a message.

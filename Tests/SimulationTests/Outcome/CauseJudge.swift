@@ -202,6 +202,14 @@ struct CauseJudge {
       check(
         "other votes",
         causes.rescue?.kind == .timelyMessages && Set(voters).isSuperset(of: quorum ?? []))
+    case .earlierVotes:
+      let isCounted = trace.contains {
+        guard case .receive(_, let message, .replica(let id), _, let result) = $0.kind else {
+          return false
+        }
+        return message.sequence != nil && result.verdict != .refused && outcome.world.isCrashed(id)
+      }
+      check("earlier votes", isCounted)
     case .otherReplies(let ids):
       check(
         "other replies",
