@@ -10,7 +10,7 @@ extension MechanismBuilder {
     let unstated = world.correctReplicas.filter { !causes.result.laggingReplicas.contains($0) }
     for lag in [LaterTraffic.Lag.throughout, .atTimes] {
       let ids = unstated.filter { later.lags[$0] == lag }
-      guard !ids.isEmpty else { continue }
+      guard !ids.isEmpty, !faults.isEmpty else { continue }
       let isMainEffect = !causes.isDelayed && !causes.result.hasViewChanged
       add(.keepLagging(ids, isThroughout: lag == .throughout), isEssential: isMainEffect)
     }

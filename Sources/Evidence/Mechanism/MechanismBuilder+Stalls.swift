@@ -37,7 +37,7 @@ extension MechanismBuilder {
 
   /// Names a view change that has served some requests, although others are left waiting.
   private func addViewChangeForOthers() {
-    guard let answer = outcome.report.requests.slowest else { return }
+    guard world.loadInterval == nil, let answer = outcome.report.requests.slowest else { return }
     let wait: Range<Int> = answer.requestStep..<answer.acceptance.step
     if let start = outcome.progress.viewStarts.last(where: { wait.contains($0.event.step) }) {
       add(.servedInNewView(answer, start.view))

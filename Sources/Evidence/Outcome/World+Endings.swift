@@ -56,12 +56,14 @@ extension TrialRun {
   init(pastStallOf progress: RunProgress, in world: World) {
     let views: [View] = progress.viewStarts.filter { $0.event.step > progress.lastAdvance.step }
       .map(\.view)
+    let startedCount =
+      views.first.map { 1 + world.viewChangeCount(from: $0, to: progress.view) } ?? 0
+    // A view can also be abandoned before it starts. The last one that was asked for may yet succeed.
+    let asked = progress.viewRequests.filter { $0.step > progress.lastAdvance.step }.dropLast()
+    let abandonedCount = world.settings.protocol.hasBallots ? 0 : asked.count
     self.init(
       from: world,
-      towards: .anyResult(
-        progress.requests.waiting,
-        triedViews: views.first.map { 1 + world.viewChangeCount(from: $0, to: progress.view) } ?? 0)
-    )
+      towards: .anyResult(progress.requests.waiting, triedViews: max(startedCount, abandonedCount)))
   }
 }
 

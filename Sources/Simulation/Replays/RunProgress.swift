@@ -11,6 +11,8 @@ package struct RunProgress: Sendable {
   package private(set) var firstView, view: View
   /// The views that view changes have started since the period began.
   package private(set) var viewStarts: [(view: View, event: TraceEvent)] = []
+  /// The steps in which a correct replica first asked for each higher view, started or not.
+  package private(set) var viewRequests: [(view: View, step: Int)] = []
   /// Includes those from before the period, because it can begin during one.
   package var regularChanges: RegularViewChanges = RegularViewChanges()
   /// The step of the latest command, result or execution of a followed request.
@@ -86,6 +88,8 @@ package struct RunProgress: Sendable {
       guard requests.follows(name), executed[name] == nil else { return }
       (executed[name], lastSequence) = (n, max(lastSequence, n))
     case .executedBatch(let n, _) where n <= lastSequence: lastAdvance = (event.step, event.time)
+    case .view(let next, false, _) where next > viewRequests.last?.view ?? view:
+      viewRequests.append((next, event.step))
     case .epoch(let members): view = max(view, View(0, in: members.epoch))
     default: break
     }
