@@ -81,17 +81,49 @@ struct ColumnRanking {
       columns[$0].kind?.role(in: replicationProtocol) == .elect
     }
     let lastView: View? = viewChanges.compactMap { layout.views[$0] }.max()
-    for index in viewChanges {
+    let unused: Set<Int> = columnsOfUnusedViewChanges
+    for index in viewChanges where !unused.contains(index) {
       raise(index, to: layout.views[index] == lastView ? .recovery : .earlierViewChange)
     }
-    for index in columns.indices where columns[index].content == .resend {
-      raise(index, to: .unusual)
-    }
+    raiseResends(beforeViewChangeIn: viewChanges.first)
     var laterKinds: Set<Message.Kind?> = []
     for index in columns.indices.reversed() where columns[index].content.transfersState {
       let isLastAttempt: Bool = laterKinds.insert(columns[index].kind).inserted
-      raise(index, to: isLastAttempt ? .recovery : .unusual)
+      raise(index, to: isLastAttempt ? .transfer : .unusual)
     }
+  }
+
+  /// If a request has not reached the primary, its first resend starts the backups' timers (§4.1).
+  ///
+  /// A later resend would seem to have done that, so of several, the first is kept before all else.
+  private mutating func raiseResends(beforeViewChangeIn viewChange: Int?) {
+    var resends = layout.columns.indices.filter { layout.columns[$0].content == .resend }
+    if let viewChange, resends.count(where: { $0 < viewChange }) > 1, importances[0] == .fault,
+      layout.columns[0].content == .messages(.request)
+    {
+      importances[0] = .firstAttempt
+      raise(resends[0], to: .fault)
+      resends.removeAll { $0 < viewChange }
+    }
+    for index in resends { raise(index, to: .unusual) }
+  }
+
+  /// The columns that have only VIEW-CHANGEs which their view's NEW-VIEW was made without (§4.4).
+  private var columnsOfUnusedViewChanges: Set<Int> {
+    var senders: [View: [ReplicaID]] = [:]
+    for case .newView(let newView) in records.lazy.map(\.states[0].message) {
+      senders[newView.view] = newView.viewChanges.map(\.replica)
+    }
+    var all: Set<Int> = []
+    var used: Set<Int> = []
+    for record in records {
+      guard case .viewChange(let message) = record.states[0].message,
+        let column = layout.placements[record.id]?.lowerBound
+      else { continue }
+      all.insert(column)
+      if senders[message.view]?.contains(message.replica) ?? true { used.insert(column) }
+    }
+    return all.subtracting(used)
   }
 
   /// Returns the replies that a client has counted, and the votes that led to those replies.

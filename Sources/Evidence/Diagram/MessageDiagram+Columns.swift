@@ -45,7 +45,11 @@ extension MessageDiagram {
       /// The messages came too late to affect the result.
       case straggler
       case routine, unusual, earlierViewChange, arriving
-      /// The latest view change or state transfer.
+      /// The latest state transfer.
+      case transfer
+      /// A request that a fault has stopped, if its resend shows that too.
+      case firstAttempt
+      /// The messages that have started the latest view, or may yet do so.
       case recovery
       case fault, latest
       /// The votes and replies that produced the result.

@@ -24,6 +24,8 @@ struct RequestColumns {
   private var reachedColumns: [Principal: Int] = [:]
   /// The first column after the latest wait or restart.
   private var sectionStart: Int = 0
+  /// The first column after the latest wait.
+  private var endOfWait: Int = 0
   private let longestLatency: Duration
   private let shortestWait: Duration
 
@@ -92,6 +94,7 @@ struct RequestColumns {
   private mutating func addWait(from start: Instant, until event: Event) {
     let pause: Duration = Duration(microseconds: event.time.microseconds - start.microseconds)
     sectionStart = addColumn(.wait(pause), step: event.step, time: start) + 1
+    endOfWait = sectionStart
   }
 
   private mutating func addColumn(
@@ -104,7 +107,11 @@ struct RequestColumns {
 
   /// Returns the columns in which something can still happen at a node.
   private func openColumns(at node: Principal) -> Range<Int> {
-    max(sectionStart, reachedColumns[node] ?? 0)..<columns.count
+    columns(from: sectionStart, at: node)
+  }
+
+  private func columns(from first: Int, at node: Principal) -> Range<Int> {
+    max(first, reachedColumns[node] ?? 0)..<columns.count
   }
 
   private mutating func startColumn(of record: Record, notBefore first: Int, _ event: Event) -> Int
@@ -112,7 +119,10 @@ struct RequestColumns {
     let message: Message = record.states[0].message
     let content: Column.Content = Self.content(of: record)
     let view: View? = [nil, .tentative].contains(message.replyKind) ? message.view : nil
-    let existing: Int? = openColumns(at: record.from).first {
+    // Timeouts that come together share a column, even if another replica restarts between them.
+    let isTimeout = record.followsTimeout && content != .resend
+    let open = isTimeout ? columns(from: endOfWait, at: record.from) : openColumns(at: record.from)
+    let existing: Int? = open.first {
       $0 >= first && columns[$0].content == content && views[$0] == view
     }
     let index: Int = existing ?? addColumn(content, view: view, step: event.step, time: event.time)
