@@ -62,7 +62,7 @@ extension ProgramInTerminal {
       let history = resumedProgram.model.history
       for frame in [screenBeforeKill, screen] {
         #expect(frame.contains(history.world.stateHash.short))
-        #expect(frame.contains(" crash R1 step \(history.step)/\(history.end) "))
+        #expect(frame.contains(" R1 crashed, step \(history.step)/\(history.end) "))
       }
       #expect(history.step == history.end - 3)
       // Loading the autosave journal or the saved file must give the same history as the one on

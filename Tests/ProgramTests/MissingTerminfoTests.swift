@@ -26,7 +26,7 @@ extension ProgramInTerminal {
       try await terminal.waitForText("$")
       try terminal.runProgram(prefix: "env TERM=\(name) \(SystemWithoutTerminfo.commandPrefix)")
       let screen = try await terminal.waitForText("? help")
-      #expect(screen.contains(" 4 replicas  view 0  primary R0 "))
+      #expect(screen.contains(" view 0  primary R0 "))
       #expect(screen.contains("R0"))
       try terminal.type("q")
       try await terminal.expectExit(status: 0)

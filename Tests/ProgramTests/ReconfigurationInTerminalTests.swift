@@ -8,7 +8,7 @@ extension ProgramInTerminal {
   @Suite struct `Reconfiguration in a terminal` {
     @Test(arguments: [
       ("two-changes", "e0 +R4 after seq 4", 5),
-      ("primary-leaves", "epoch 0, +R4 -R0  view 0  primary", 4),
+      ("primary-leaves", "epoch 0, +R4 -R0", 4),
       ("all-replaced", "e0 4►4 replicas", 4),
     ])
     func `the header shows the new epoch number after the user steps past a membership change`(
@@ -16,7 +16,7 @@ extension ProgramInTerminal {
     ) async throws {
       // The header abbreviates the epoch and the cluster size when space is short.
       let epochOneHeaderPattern = try Regex(
-        "^ (e1|epoch 1,) (n=\(replicaCountAfter)|\(replicaCountAfter) replicas) ")
+        " (e1|epoch 1,) (n=\(replicaCountAfter)|\(replicaCountAfter) replicas) ")
       var runningProgram = try await MirroredTerminal.launch(
         demo: "Tests/IntegrationTests/ScenarioFiles/members-\(scenario).pbft", columns: 80, rows: 24
       )

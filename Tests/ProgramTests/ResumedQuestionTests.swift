@@ -82,6 +82,6 @@ extension ProgramInTerminal {
     try terminal.runProgram("resume")
     try await terminal.waitForText("resumed the last session")
     try terminal.type("U")
-    try await terminal.waitForText("undid `crash R0`")
+    try await terminal.waitForText("undid \"the primary R0 crashes\"")
   }
 }

@@ -51,7 +51,7 @@ extension ProgramInTerminal {
       try await terminal.waitForText("►Start the new cluster with n=7")
       try terminal.press("Enter")
       try await terminal.waitForText("new cluster: n=7")
-      try await terminal.waitForText("PBFTScope  7 replicas")
+      try await terminal.waitForText("paused  7 replicas")
       try terminal.press("Right")
       try await terminal.waitForText("step 2/2")
 

@@ -88,7 +88,7 @@ extension ProgramInTerminal {
     try terminal.type("c")
     #expect(try await terminal.waitForText("c restart R0").contains("running"))
     try terminal.type("U")
-    try await terminal.waitForText("undid `crash R0`")
+    try await terminal.waitForText("undid \"the primary R0 crashes\"")
     try terminal.type("3c")
     try await terminal.waitForText("faulty 1/2")
     try terminal.press("C-r")
@@ -100,7 +100,7 @@ extension ProgramInTerminal {
     try terminal.runProgram("resume")
     try await terminal.waitForText("faulty 1/2")
     try terminal.type("U")
-    try await terminal.waitForText("undid `crash R3`")
+    try await terminal.waitForText("undid \"R3 crashes\"")
     try terminal.press("q")
     try await terminal.expectExit(status: 0)
   }

@@ -29,7 +29,7 @@ extension ProgramInTerminal {
 
       try runningProgram.press(.delete, "DC")
       #expect(
-        try await runningProgram.waitUntilScreenMatches().contains("undid `cut NEW-VIEW"))
+        try await runningProgram.waitUntilScreenMatches().contains("undid \"NEW-VIEWs"))
       #expect(runningProgram.model.world.linkFaults.isEmpty)
       #expect(runningProgram.model.world.inFlight.count { $0.message.kind == .newView } == 3)
       #expect(runningProgram.model.history.branches.count == 2)

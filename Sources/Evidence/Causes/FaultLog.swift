@@ -177,7 +177,7 @@ struct FaultLog: Sendable {
   }
 
   /// These rules also reject the messages of correct replicas, so they say nothing about a fault.
-  private static let rulesForLateMessages: [Rule] = [
+  static let rulesForLateMessages: [Rule] = [
     .active, .sameView, .replyCurrent, .viewChangingSilent, .viewChangeCurrent, .newViewCurrent,
     .keyCurrent, .requestDuringViewChange, .recoveringSilent, .promiseHigher,
   ]

@@ -13,6 +13,15 @@ package struct Diagnosis: Sendable {
     case goals([WaitGoal])
     /// One wait, with its forecast.
     case goal(WaitGoal)
+    /// An overview that has only the wait for this request's result.
+    case request(RequestName)
+
+    fileprivate var isOverview: Bool {
+      switch self {
+      case .overview, .request: true
+      case .goals, .goal: false
+      }
+    }
   }
 
   package let subject: Subject
@@ -35,6 +44,8 @@ package struct Diagnosis: Sendable {
       waits = goals.compactMap { wait(for: $0, clusterView) }
     } else if case .goal(let goal) = subject {
       waits = [wait(for: goal, clusterView)].compactMap(\.self)
+    } else if case .request(let name) = subject {
+      waits = [wait(for: .result(name), clusterView)].compactMap(\.self)
     } else {
       waits = world.firstWaitingRequests(2).map {
         Wait(.result(RequestName($0.request)), $0.reason, in: world, clusterView)
@@ -46,7 +57,7 @@ package struct Diagnosis: Sendable {
         waits = [wait]
       }
     }
-    if let first = waits.first, subject != .overview || !first.isUnderWay {
+    if let first = waits.first, !subject.isOverview || !first.isUnderWay {
       unfinishedLookAhead = LookAhead(world)
     }
   }
@@ -57,14 +68,14 @@ package struct Diagnosis: Sendable {
     (unfinishedLookAhead, lookAhead.eventBudget) = (nil, events)
     do throws(LookAhead.Unfinished) {
       var checkedWaits: [Wait] = waits
-      for index in waits.indices.prefix(subject == .overview ? 1 : 3) {
+      for index in waits.indices.prefix(subject.isOverview ? 1 : 3) {
         checkedWaits[index] = try lookAhead.addingForecast(
           to: waits[index], findsRemedy: findsRemedies)
         if case .goals = subject {
           checkedWaits[index].suppliers = try lookAhead.suppliers(for: waits[index])
         }
       }
-      if subject == .overview, !checkedWaits[0].isUnderWay {
+      if subject.isOverview, !checkedWaits[0].isUnderWay {
         timeoutsInViewChanges = try lookAhead.timeoutsInViewChanges()
       }
       waits = checkedWaits

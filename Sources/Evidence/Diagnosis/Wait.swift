@@ -51,6 +51,31 @@ package struct Wait: Hashable, Sendable {
     if case .stalls(_, let remedy) = forecast { remedy } else { [] }
   }
 
+  /// The sequence number whose votes or execution are missing; nil if something else is.
+  package var awaitedSequence: SequenceNumber? {
+    switch missing.fact {
+    case .votes(.checkpoint, _, _, _, _): nil
+    case .votes(_, let n, _, _, _), .decisions(_, let n, _, _), .notProposed(_, _, let n),
+      .notYet(_, _, let n), .waitsForLower(_, _, let n), .windowFull(_, let n, _),
+      .unverifiedRequest(_, let n, _, _):
+      n
+    case .flowControl(_, _, let executed, _): executed.next
+    default: nil
+    }
+  }
+
+  /// Returns the wait without the causes that are conflicting proposals at other sequence numbers.
+  package func withoutConflicts(otherThanAt kept: SequenceNumber) -> Wait {
+    var copy = self
+    copy.causes.removeAll {
+      switch $0.fact {
+      case .votedOtherwise(_, let n), .holdsOtherProposal(_, let n, _, _): n != kept
+      default: false
+      }
+    }
+    return copy
+  }
+
   private static func missingPart(of reason: Reason) -> Reason {
     let next: Reason? = reason.causes.first { $0.fact != .split }
     switch reason.fact {

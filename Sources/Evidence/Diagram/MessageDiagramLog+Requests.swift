@@ -1,36 +1,10 @@
-package import PBFT
+internal import PBFT
 package import Simulation
 
-/// Chooses the request to follow, and collects the messages of its whole way.
+/// Collects the messages of a request's whole way.
 extension MessageDiagramLog {
-  /// A sequence number that was singled out, and one that some correct replica has yet to execute.
-  package typealias Focus = (chosen: SequenceNumber?, unsettled: SequenceNumber?)
-
   /// The requests that clients have sent, oldest first.
   package var requestNames: [RequestName] { requests.entries.map(\.name) }
-
-  /// Returns the request at a sequence number, if the log has it.
-  package func request(at n: SequenceNumber, step: Int) -> RequestName? {
-    requests.entry(at: n, step: step)?.name
-  }
-
-  /// Returns the request that the cluster is working on, or else one that has just finished.
-  package func followedRequest(
-    at step: Int, _ focus: Focus, under configuration: Configuration
-  ) -> RequestName? {
-    if let chosen = focus.chosen.flatMap({ request(at: $0, step: step) }) { return chosen }
-    let inProgress: RequestIndex.Entry? = focus.unsettled.flatMap {
-      requests.entry(at: $0, step: step)
-    }
-    if let inProgress, inProgress.resultStep > step { return inProgress.name }
-    let waiting: RequestIndex.Entry? = requests.entries.first {
-      $0.sendStep <= step && $0.resultStep > step
-    }
-    return
-      (waiting ?? inProgress
-      ?? requests.finishedEntry(at: step, slowerThan: 4 * configuration.shortestWait.microseconds))?
-      .name
-  }
 
   /// Returns one diagram for a request's resends, proposals, rival proposals, view changes and
   /// the state transfers during its time.

@@ -71,6 +71,9 @@ package struct MessageDiagramLog: Sendable {
   private var cursor: HistoryCursor = HistoryCursor()
   /// The steps that `records` covers.
   private var coveredSteps: Range<Int> = 1..<1
+  /// The part of `coveredSteps` that was skipped.
+  private var gap: Range<Int>?
+  private(set) var majorEvents: [MajorEvent] = []
   private(set) var step: Int = 0
   private var costLedger: CostLedger = CostLedger()
   private(set) var requests: RequestIndex = RequestIndex()
@@ -86,7 +89,8 @@ package struct MessageDiagramLog: Sendable {
   /// If false, the log keeps just the recent messages that a diagram can show.
   private(set) var keepsAllMessages: Bool = false
 
-  private static let maxStepsOfAnswer: Int = 8_192
+  /// The step at which the request of an open outcome was sent, whose messages are kept.
+  package var keptStep: Int?
 
   package init() {}
 
@@ -136,30 +140,25 @@ package struct MessageDiagramLog: Sendable {
   /// Updates the log to the current step of `history`.
   package mutating func update(from history: History) {
     step = history.step
-    // The log keeps only recent steps: the history is divided into equal blocks, and the current
-    // and previous blocks are kept. Larger clusters need larger blocks, because with n replicas a
-    // request takes about 2n² steps in PBFT and 3n in the other protocols.
-    let replicaCount: Int = history.world.settings.machineCount
-    let stepsPerBlock: Int =
-      history.world.supports(.certificates)
-      ? max(16 * replicaCount * replicaCount, 512) : 64 * replicaCount
-    // The answer to a question is kept whole, unless it is very long or has no end.
-    let questionStep: Int? = history.world.loadInterval == nil ? history.latestQuestion?.start : nil
-    let anchor: Int = questionStep.flatMap { step - $0 <= Self.maxStepsOfAnswer ? $0 : nil } ?? step
-    let firstStep: Int = max(anchor / stepsPerBlock - 1, 0) * stepsPerBlock + 1
+    let retained = RetainedSteps(of: history, keeping: keptStep)
+    let firstStep: Int = retained.first
     if cursor.markAllStepsProcessed(in: history) < coveredSteps.upperBound - 1
-      || !coveredSteps.contains(firstStep)
+      || !coveredSteps.contains(firstStep) || retained.gap != gap
     {
       (records, coveredSteps, costLedger, violationSequenceNumbers) = (
         [], firstStep..<firstStep, CostLedger(), [:]
       )
       (requests, withheld, crashesAndRestarts) = (RequestIndex(), [:], [])
+      majorEvents = []
+      gap = retained.gap
+      if let gap { addSteps(before: gap, in: history) }
     } else if firstStep > coveredSteps.lowerBound {
       records.removeFirst(records.partitionPoint { $0.step >= firstStep })
       costLedger.discardEntries(before: firstStep)
       requests.discardSteps(before: firstStep, keeping: records)
       withheld = withheld.filter { $0.value.contains { $0.step >= firstStep } }
       crashesAndRestarts.removeAll { $0.step < firstStep }
+      majorEvents.removeAll { $0.step < firstStep }
       violationSequenceNumbers = violationSequenceNumbers.filter { $0.key >= firstStep }
     }
     if coveredSteps.upperBound <= step {
@@ -169,12 +168,32 @@ package struct MessageDiagramLog: Sendable {
     coveredSteps = firstStep..<max(coveredSteps.upperBound, step + 1)
   }
 
+  /// Adds the steps up to a gap and, of those within it, only the crashes and restarts.
+  private mutating func addSteps(before gap: Range<Int>, in history: History) {
+    let replicationProtocol = history.world.settings.protocol
+    history.visit(coveredSteps.lowerBound...gap.lowerBound - 1) { add($0, replicationProtocol) }
+    for entry in history.recordedCommands(after: gap.lowerBound - 1, upTo: gap.upperBound - 1) {
+      switch entry.command {
+      case .crash, .restart, .restartEmpty:
+        add(history.traceEvents(of: entry.step), replicationProtocol)
+      default: continue
+      }
+    }
+    // These may arrive within the gap, and would then seem to be in flight for ever.
+    records.removeAll { $0.state(at: .max).status.category == .inFlight }
+    requests.discardSteps(before: coveredSteps.lowerBound, keeping: records)
+    coveredSteps = coveredSteps.lowerBound..<gap.upperBound
+  }
+
   /// Returns a PBFT request's cost so far, such as the number of messages and signatures.
   ///
-  /// Returns nil if the request is older than the log's first step. Costs are not recorded for
+  /// Returns nil if the request is older than the log's first step or its gap. Costs are not recorded for
   /// other protocols, or if `keepsAllMessages` is set.
   package func cost(of request: RequestName) -> RequestCost? {
-    costLedger.startStep(of: request) == nil ? nil : costLedger.cost(of: request, upTo: step)
+    guard let start = costLedger.startStep(of: request), start >= gap?.upperBound ?? 0 else {
+      return nil
+    }
+    return costLedger.cost(of: request, upTo: step)
   }
 
   /// Returns the sequence number at which `step` violated an invariant, or nil if the log has none
@@ -187,6 +206,7 @@ package struct MessageDiagramLog: Sendable {
 
   private mutating func add(_ events: [TraceEvent], _ replicationProtocol: ReplicationProtocol) {
     if replicationProtocol.hasCertificates, !keepsAllMessages { costLedger.add(events) }
+    if !keepsAllMessages { majorEvents += MajorEvent.all(in: events) }
     let cause: ResendCause? = events.first.flatMap(ResendCause.init)
     let isResend: Bool =
       cause == .idleTimer

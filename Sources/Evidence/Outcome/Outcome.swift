@@ -41,6 +41,10 @@ package struct Outcome: Sendable {
     report.requests.waiting.first ?? report.requests.slowest?.name
   }
 
+  package var sendStepOfExplainedRequest: Int? {
+    explainedRequest.flatMap(report.requests.sendStep)
+  }
+
   /// A violation from before the question, which the run has gone on from.
   package var earlierViolation: Violation? {
     if case .violated = ending { nil } else { progress.violation }

@@ -49,11 +49,9 @@ extension World {
     gravestViolation.flatMap { $0.sequence > .zero ? $0.sequence : nil }
   }
 
-  /// The sequence number that is shown unless the user or a lesson chooses another.
-  ///
-  /// A violation comes first, then a conflict, then the cluster's work, then a lagging replica's.
-  package var followedSequence: SequenceNumber {
-    if let n = sequenceInViolation ?? sequenceInConflict { return n }
+  /// The sequence number of a conflict, or else of the cluster's work, or else of a lagging replica's.
+  var unfinishedSequence: SequenceNumber {
+    if let n = sequenceInConflict { return n }
     let next: SequenceNumber = lastExecutedByCluster.next
     return correctReplicas.contains { summary(of: $0).lastLoggedSequence >= next }
       ? next : sequenceInProgress

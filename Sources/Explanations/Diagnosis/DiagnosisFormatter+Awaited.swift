@@ -90,7 +90,7 @@ extension DiagnosisFormatter {
     switch fact {
     case .outdated(let id, _, let n, _, _), .transfer(let id, let n, _, _):
       world.rulesOff.contains(.stateTransfer) || world.lastExecuted(of: id) >= n
-        ? nil : ["\(id) to fetch the state at \(n.label)", "\(id) to fetch the state"]
+        ? nil : ["\(id) to fetch the state of checkpoint \(n.number)", "\(id) to fetch the state"]
     default: nil
     }
   }

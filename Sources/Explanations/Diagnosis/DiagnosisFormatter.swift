@@ -56,6 +56,26 @@ package final class DiagnosisFormatter {
       + sentences(endingIn: "") + causes.map { [$0] }
   }
 
+  /// Returns the texts of the waiting line for a run, in which it names only the request in focus.
+  package func waitingLineSentences(about focus: RequestFocus) -> [[String]] {
+    guard let wait = diagnosis.waits.first else { return waitingLineSentences }
+    let ownPart = wait.withoutConflicts(otherThanAt: focus.sequence)
+    let awaited: String
+    switch wait.goal {
+    case .result(let name) where name != focus.request: awaited = "the result of another request"
+    case .result where (wait.awaitedSequence ?? focus.sequence) < focus.sequence:
+      awaited = "an earlier sequence number"
+    case .result(let name)
+    where (wait.awaitedSequence ?? focus.sequence) > focus.sequence || ownPart.causes != wait.causes:
+      awaited = "a reply to \(name.client)"
+    case .phase(_, let n, let id) where n != focus.sequence: awaited = "\(id) to catch up"
+    case .stableCheckpoint(let n, let id): awaited = "checkpoint \(n.number) to be stable at \(id)"
+    default: return waitingLineSentences
+    }
+    let sentence = "Waiting for \(awaited)"
+    return causeTexts(of: ownPart).map { [world.asSentence($0), sentence] } + [[sentence]]
+  }
+
   /// Answers in a few sentences why the wait is not over, and says what happens next.
   package func answer(for wait: Wait) -> String {
     answerClauses(of: wait).map(world.asSentence).joined(separator: " ")

@@ -62,24 +62,37 @@ extension Narrator {
     case .fault(.cut(let links)): return ["new \(describeTraffic(links)) will be lost"]
     case .fault(.delay(let links, let delay)):
       return ["new \(describeTraffic(links)) will take \(delay.text) longer"]
-    case .fault(.partition)
-    where !NetworkSummary(world).partitionSides.isEmpty && cause.step == world.step:
-      return [
-        "the network splits: " + NetworkSummary(world).faultDescriptions[0], "the network splits",
-      ]
-    case .fault(let command): return [formatter.sentence(cause), "now in effect: \(command.text)"]
+    case .fault(.partition(let sides)):
+      return [FaultFormatter(formatter: formatter).clause(.partition(sides)), "the network splits"]
+    case .fault(.misbehave(let id, let fault)):
+      return [formatter.sentence(cause), "\(id) \(fault.kind.title(under: world.settings))"]
+    case .fault(.lose(let links, let percent)):
+      return ["\(percent)% of new \(describeTraffic(links)) will be lost"]
+    case .fault(let command):
+      let phrase = world.phrase(for: [QuestionPart(command)])
+      return switch command {
+      case .jitter, .duplicateLink, .rule, .timeout, .honestClient: [phrase]
+      default: [formatter.sentence(cause), phrase]
+      }
     default: return [formatter.sentence(cause)]
     }
   }
 
   private func describeTraffic(_ links: LinkPattern) -> String {
-    let noun: String = links.filter.kind?.pluralName ?? "messages"
-    guard links.filter == MessageFilter(links.filter.kind), !links.fromTwin, !links.toTwin else {
-      return "messages \(links.text)"
+    func span(_ first: String, _ last: String) -> String {
+      first == last ? first : "\(first) to \(last)"
     }
-    let endpointNames: [String] = [links.from, links.to].map { $0?.description ?? "any node" }
-    return links.bothWays
-      ? "\(noun) between \(endpointNames[0]) and \(endpointNames[1])"
-      : "\(noun) from \(endpointNames[0]) to \(endpointNames[1])"
+    var noun: String = links.filter.kind?.pluralName ?? "messages"
+    if let views = links.filter.views {
+      noun += " of " + span(formatter.label(views.lowerBound), formatter.label(views.upperBound))
+    }
+    if let numbers = links.filter.sequences {
+      noun += " for " + span(numbers.lowerBound.label, numbers.upperBound.label)
+    }
+    if links.from == nil, links.to == nil { return noun }
+    let from =
+      links.from.map { "\(LinkEndpoint(principal: $0, isTwin: links.fromTwin))" } ?? "any node"
+    let to = links.to.map { "\(LinkEndpoint(principal: $0, isTwin: links.toTwin))" } ?? "any node"
+    return links.bothWays ? "\(noun) between \(from) and \(to)" : "\(noun) from \(from) to \(to)"
   }
 }

@@ -52,20 +52,33 @@ struct LinkFaultGroup {
     let isolatedEndpoints: [LinkEndpoint] = ends.filter { end in
       allLinks.allSatisfy { ($0.from != end && $0.to != end) || links.contains($0) }
     }
+    let isOfAllMessages = firstFault.messageFilter == .everything
+    let isSlow = isOfAllMessages && firstFault.outcome == .slow
     let directionPhrase: String
     if faultyLinks == allLinks.filter({ receivers.contains($0.to) }) {
       directionPhrase = "to \(names(receivers))"
     } else if faultyLinks == allLinks.filter({ senders.contains($0.from) }) {
+      if isSlow { return "\(names(senders)) slow" }
       directionPhrase = "from \(names(senders))"
     } else if faultyLinks
       == allLinks.filter({
         isolatedEndpoints.contains($0.from) || isolatedEndpoints.contains($0.to)
       })
     {
+      if isSlow { return "\(names(isolatedEndpoints)) slow" }
+      if isOfAllMessages, firstFault.outcome == .cut {
+        return "\(names(isolatedEndpoints)) cut off"
+      }
       directionPhrase = "of \(names(isolatedEndpoints))"
     } else if faultyLinks
       == allLinks.filter({ senders.contains($0.from) && receivers.contains($0.to) })
     {
+      if isOfAllMessages, links.count == 1 {
+        return "\(senders[0]) to \(receivers[0]) \(firstFault.outcome.rawValue)"
+      }
+      if isOfAllMessages, senders == receivers, senders.count == 2 {
+        return "link \(senders[0])-\(senders[1]) \(firstFault.outcome.rawValue)"
+      }
       directionPhrase =
         senders == receivers
         ? "between \(names(senders))" : "from \(names(senders)) to \(names(receivers))"

@@ -12,37 +12,26 @@ extension NetworkSummary {
 
   private var linkLabels: [String] {
     guard !faults.isEmpty else { return [] }
-    let faultGroups: [LinkFaultGroup] = nonPartitionFaultGroups
-    let detailedText: String = describeLinkFaults(otherFaults).joined(separator: ", ")
-    guard !partitionSides.isEmpty else {
-      guard let worstFaultText = faultGroups.first?.shortText else {
-        return ["link " + detailedText, "links"]
-      }
-      let shortestText: String =
-        worstFaultText + (faultGroups.count > 1 ? " +\(faultGroups.count - 1) more" : "")
-      return [
-        "link " + detailedText,
-        faultGroups.map { $0.text(among: endpoints, names: Self.joinedNamesWithRanges) }.joined(
-          separator: ", "),
-        faultGroups.count > 2 ? shortestText : faultGroups.map(\.shortText).joined(separator: ", "),
-        shortestText,
-        "links",
-      ]
-    }
-    let longAndShortSuffixes: [String] =
-      otherFaults.isEmpty
-      ? ["", ""] : [", " + detailedText, " +\(max(faultGroups.count, 1)) more"]
-    let replicaGroups = partitionSides.map { $0.filter(\.isReplica) }
-    func partitionLabel(_ groups: [[LinkEndpoint]], _ names: ([LinkEndpoint]) -> String) -> String {
-      "partition " + groups.map(names).joined(separator: " | ")
-    }
-    return [
-      partitionLabel(partitionSides, Self.joinedNames) + longAndShortSuffixes[0],
-      partitionLabel(replicaGroups, Self.joinedNames) + longAndShortSuffixes[1],
-      partitionLabel(replicaGroups, Self.joinedNamesWithRanges) + longAndShortSuffixes[1],
-      "partition" + longAndShortSuffixes[1],
-      "partition", "links",
+    let groups: [LinkFaultGroup] = nonPartitionFaultGroups
+    let isPartitioned = !partitionSides.isEmpty
+    let long = groups.map { $0.text(among: endpoints, names: Self.joinedNamesWithRanges) }
+    let short = groups.map(\.shortText)
+    let lists = isPartitioned ? [[partitionLabel] + long, ["partition"] + short] : [long, short]
+    let count = lists[0].count
+    let labels = count == 0 ? [] : lists.map { $0.joined(separator: ", ") }
+    return labels + (count > 1 ? ["\(count) link faults", "\(count) faults"] : ["link fault"]) + [
+      "links"
     ]
+  }
+
+  /// The sides of the partition, as in "R0 R1 split from R2 R3".
+  package var partitionLabel: String {
+    guard partitionSides.count == 2 else { return "split into \(partitionSides.count) parts" }
+    let names = partitionSides.map { side in
+      Self.joinedNamesWithRanges(
+        side.contains(where: \.isReplica) ? side.filter(\.isReplica) : side)
+    }
+    return names.joined(separator: " split from ")
   }
 
   /// The faults that are not part of the partition.
@@ -65,8 +54,8 @@ extension NetworkSummary {
       LinkEndpoint(principal: .replica($0.replica))
     }
     return [
-      timeoutOverrides.map { "\($0.replica) \($0.text)" }.joined(separator: ", "),
-      "timeout \(Self.joinedNamesWithRanges(replicasWithCustomTimeout))", "T",
+      "timeout of \(Self.joinedNamesWithRanges(replicasWithCustomTimeout)) changed",
+      "timeout changed", "T",
     ]
   }
 

@@ -140,3 +140,14 @@ extension History {
     return words.phrase(for: question.parts).escapingControlCharacters
   }
 }
+
+extension World {
+  /// Returns a phrase for commands or lines of the menu that are about to be given.
+  package func phrase(for parts: [QuestionPart]) -> String {
+    let commands = parts.compactMap(\.command).uniqued()
+    let descriptions = Dictionary(
+      uniqueKeysWithValues: commands.map { ($0, $0.replacingIDsWithDescriptions(in: self)) })
+    return QuestionFormatter(in: self, descriptions: descriptions).phrase(for: parts)
+      .escapingControlCharacters
+  }
+}

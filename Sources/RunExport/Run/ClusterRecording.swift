@@ -77,10 +77,9 @@ struct ClusterRecording {
   }
 
   /// Returns the index, counted after `diagrams`, of the followed request's diagram if that is eventful.
-  func wholeDiagramIndex(at step: Int, for summary: ClusterSummary) -> Int? {
+  func wholeDiagramIndex(for summary: ClusterSummary) -> Int? {
     guard !diagrams.isEmpty,
-      let name = source.log.followedRequest(
-        at: step, summary.diagramFocus, under: world.configuration)
+      let name = summary.followedRequest
     else { return nil }
     return wholeDiagrams.firstIndex {
       $0.diagram.depictedPart == .wholeRequest(name.client, name.timestamp)

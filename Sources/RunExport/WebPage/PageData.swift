@@ -93,7 +93,7 @@ struct PageData {
       return .array([
         .number(
           pointed?.index
-            ?? (frame.isInAnswer ? cluster.wholeDiagramIndex(at: step, for: summary) : nil)
+            ?? (frame.isInAnswer ? cluster.wholeDiagramIndex(for: summary) : nil)
             ?? cluster.shownDiagramIndex(at: step, for: summary) ?? 0),
         internLine(summary.heading),
         .array(summary.replicaSummaries.map { internReplicaSummary($0) }),

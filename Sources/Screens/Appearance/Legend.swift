@@ -49,7 +49,8 @@ struct LegendDrawing: Drawing {
 
   private var timelineEntries: [(mark: Span, meaning: String)] {
     let symbolMeanings: [(TimelineMark, String)] = [
-      (.currentStep, "the current step"), (.fault, "a fault is injected or repaired"),
+      (.currentStep, "the current step"), (.fault, "a fault is injected"),
+      (.repair, "a fault is repaired"),
       (.note, "a note"),
       (.violation, "an invariant is violated"),
       (.fork, "another branch starts"),

@@ -12,7 +12,8 @@ extension Model {
     if case .question(let plan) = input, let step = plan.joinsQuestionAt { history.seek(step) }
     if let command = input.commandToPlan, try setUpLogs(for: command) { return }
     let started = StartedCommand(
-      input: input, start: WorkStart(history), remark: remark(before: input))
+      input: input, start: WorkStart(history), summary: summary(of: input),
+      warning: warning(before: input), remark: remark(before: input))
     switch input {
     case .typed(let commands) where commands.count == 1:
       try begin(typed: PendingWork(started, in: history))

@@ -49,7 +49,7 @@ extension Model {
       appendNotice(suggestion)
       return effect
     } catch {
-      notice = Notice("\(suggestion); \(error.reason)")
+      notice = Notice("\(suggestion); \(error.reason)", .lasting)
       return .none
     }
   }

@@ -38,6 +38,9 @@ indirect enum UserCommand: Sendable {
 struct StartedCommand: Sendable {
   let input: UserCommand
   let start: WorkStart
-  /// A warning or an explanation for the notice.
+  /// What the commands do, in words; nil if they only let time pass.
+  let summary: String?
+  let warning: String?
+  /// An explanation or a hint, which a warning replaces.
   let remark: String?
 }

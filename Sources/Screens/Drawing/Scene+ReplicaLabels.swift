@@ -112,6 +112,7 @@ extension Scene {
       let shortText: String = faultNames.count > 1 ? "\(faultNames.count) faults" : first
       return [faultNames.joined(separator: ", "), shortText].map { $0.uppercased() }
     }
+    if history.hasStoppedBeingByzantine(id) { return ["was Byzantine", "was faulty", "faulty"] }
     if world.isFaulty(id) { return ["faulty"] }
     if omitsRoles { return [] }
     let role: String = world.summary(of: id).role

@@ -54,14 +54,24 @@ final class Scene: SharedState {
   private(set) lazy var narration: Narration? = LessonDrawing(scene: self).narration
   private(set) lazy var mainText: MainText = currentMainText
   private(set) lazy var lessonPanel: LessonPanel? = narration.map { LessonPanel($0, in: self) }
-  private(set) lazy var overview: Diagnosis = diagnosis(.overview)
+  private(set) lazy var overview: Diagnosis = diagnosis(overviewSubject)
   private(set) lazy var statusResponseIDs: Set<Int> = history.statusResponseIDs
   private(set) lazy var logGrid: LogGrid = LogGrid(world)
   private(set) lazy var clusterView: ClusterView = world.clusterView
   private(set) lazy var forkedSequences: [SequenceNumber] = world.forkedSequences
-  /// The sequence number whose progress every tab shows.
-  private(set) lazy var focusedSequence: SequenceNumber =
-    chosenSequence ?? world.followedSequence
+  private(set) lazy var messageLog: MessageDiagramLog = {
+    // The cached log may be out of date, so update a copy of it.
+    var log = historyCache.messages
+    log.update(from: history)
+    return log
+  }()
+  /// The request that every tab and text is about.
+  private(set) lazy var focus: RequestFocus = messageLog.focus(
+    in: world, chosen: chosenSequence, explained: openOutcome?.shown.outcome.explainedRequest)
+  /// The text below the picture during a run, unless a round's sentence stands there.
+  private(set) lazy var runStatus: RunStatusFormatter? = currentRunStatus
+
+  var focusedSequence: SequenceNumber { focus.sequence }
 
   /// The sequence number that the user, a lesson or the current round has singled out.
   var chosenSequence: SequenceNumber? {
@@ -101,6 +111,7 @@ final class Scene: SharedState {
     historyCache.diagram = nil
     playback.animation = nil
     playback.headline = nil
+    runStatus = nil
     historyCache.diagnoses.removeAll()
     // A compared simulation has its own step numbers, so it cannot look up the lesson stop.
     lessonDisplay = state.currentLessonDisplay

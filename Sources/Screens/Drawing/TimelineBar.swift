@@ -54,7 +54,7 @@ enum TimelineMark: Hashable {
   ///
   /// If several views began within one cell of the bar, this is the last of them.
   case viewEntered(View)
-  case note, fault, violation, currentStep
+  case note, repair, fault, violation, currentStep
 
   var isView: Bool { if case .viewEntered = self { true } else { false } }
 }
@@ -80,7 +80,9 @@ struct TimelineMarkSelector {
   func mark(in steps: ClosedRange<Int>) -> TimelineMark? {
     let eventCategories = history.eventFlags(in: steps, along: segments)
     if eventCategories.contains(.violation) { return .violation }
-    if eventCategories.contains(.fault) { return .fault }
+    if eventCategories.contains(.fault) {
+      return history.hasCommand(in: steps, along: segments, where: \.isFault) ? .fault : .repair
+    }
     if Self.hasOverlap(noteSteps, with: steps) { return .note }
     if eventCategories.contains(.view), let view = history.viewEntered(in: steps, along: segments) {
       return .viewEntered(view)

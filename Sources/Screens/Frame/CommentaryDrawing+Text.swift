@@ -10,11 +10,24 @@ internal import Simulation
 /// Each array holds alternative texts, from longest to shortest, so that the caller can pick one
 /// that fits.
 extension CommentaryDrawing {
-  /// The bold line: the run's headline, the round that was just played, or else the last event.
+  /// The bold line.
+  var headlineTexts: [String] {
+    guard let status = scene.runStatus else {
+      return scene.playback.headline?.sentences ?? pausedHeadlineTexts
+    }
+    return echoInHeadline.map { [world.asSentence($0)] } ?? status.headlines
+  }
+
+  /// What the user has just done, which a run shows in place of its status for as long as the echo lasts.
+  var echoInHeadline: String? {
+    guard scene.runStatus != nil, let notice, notice.kind == .echo else { return nil }
+    return notice.inWords?.summary
+  }
+
+  /// The round that was just played, or else the last event.
   ///
   /// A run that ends in a wait or in a needless message shows its last significant event instead.
-  var headlineTexts: [String] {
-    if let headline = scene.playback.headline { return headline.sentences }
+  var pausedHeadlineTexts: [String] {
     if let round = scene.shownRound { return round.sentences }
     let hasEnded: Bool =
       history.recentEvents.last?.isEmpty == true || world.nextEvent == nil
@@ -70,15 +83,43 @@ extension CommentaryDrawing {
     }
   }
 
+  /// The texts of the second line, each divided where a further row should start.
+  var waitingLineSentences: [[String]] {
+    if let details = scene.runStatus?.details { return details.map { [$0] } }
+    if let quorum = missingQuorumSentence {
+      return usualWaitingLineSentences.map { [quorum, $0.joined(separator: " ")] }.filter {
+        $0[1].columns <= display.size.columns - 2
+      } + usualWaitingLineSentences
+    }
+    return usualWaitingLineSentences
+  }
+
+  /// A run has this in its bold line, which a pause gives to the last event.
+  private var missingQuorumSentence: String? {
+    guard !scene.isRunning, world.guarantee.exceedsTolerance, world.hasResentRequest,
+      !scene.hasUnsolvedExercise
+    else { return nil }
+    return scene.statusWords.obstacleSentence
+  }
+
+  private var usualWaitingLineSentences: [[String]] {
+    let words = DiagnosisFormatter(scene.overview, in: world, formatter)
+    return scene.isRunning
+      ? words.waitingLineSentences(about: scene.focus) : words.waitingLineSentences
+  }
+
   var waitReasonTexts: [String] {
-    let texts: [String] = DiagnosisFormatter(scene.overview, in: world, formatter).waitingLineTexts
+    let texts: [String] = waitingLineSentences.map { $0.joined(separator: " ") }
     guard texts.isEmpty else { return texts }
     let idleText: String = "No client is waiting"
     guard scene.lesson == nil, !isHintAlreadyShown, world.loadInterval == nil else {
       return [idleText]
     }
     let hint: NextStepHint = spaceJob == .requestAndRun ? .requestAndRun : .request
-    return [appendingHint(idleText + "; ", hint), idleText]
+    let text = appendingHint(idleText + "; ", hint)
+    let withTraffic =
+      display.isPlainMode ? [] : ["\(text), or \(scene.keys.name(of: .toggleLoad)) for traffic"]
+    return withTraffic + [text, idleText]
   }
 
   /// Whether the "next event" row may end with a hint on which key to press.
@@ -147,10 +188,11 @@ extension CommentaryDrawing {
     let (repeatKey, skipKey): (String, String) = (
       scene.keyLabel(.stepToSignificantEvent(1)), scene.keyLabel(.undo)
     )
+    let words = world.phrase(for: [QuestionPart(command)])
     return [
-      "Next: \(command.text), as you did before. \(repeatKey) repeats it, \(skipKey) goes on without it.",
-      "Next: \(command.text). \(repeatKey) repeats it, \(skipKey) goes on without it.",
-      "Next: \(command.text). \(skipKey) skips it.",
+      "Next: \(words), as before. \(repeatKey) repeats it, \(skipKey) goes on without it.",
+      "Next: \(words). \(repeatKey) repeats it, \(skipKey) goes on without it.",
+      "Next: \(words). \(skipKey) skips it.",
     ]
   }
 }

@@ -50,7 +50,8 @@ struct CommentaryDrawing: Drawing {
     guard scene.showsEvents, !scene.omitsDetails else {
       return allocateRows(noteSpans) + noticeLines
     }
-    let mayBeBold: Bool = scene.mainText == .events && noticeLines.isEmpty
+    let mayBeBold: Bool =
+      scene.mainText == .events && (noticeLines.isEmpty || echoInHeadline != nil)
     let violation: [Span] = violationSpans(isBold: mayBeBold)
     let eventStyle: Style = mayBeBold && violation.isEmpty ? .plain.bold : .plain
     let eventWordings: [[Span]] = headlineTexts.map { stopLabel + [Span($0, eventStyle)] }
@@ -107,12 +108,10 @@ struct CommentaryDrawing: Drawing {
 
   /// Returns the fullest waiting line that fits, with the cause on a row of its own if necessary.
   private func waitingRows(_ columns: Int, atMost rows: Int) -> [String] {
-    let candidates: [[String]] = DiagnosisFormatter(scene.overview, in: world, formatter)
-      .waitingLineSentences
-    for sentences in candidates {
+    for sentences in waitingLineSentences {
       let text: String = sentences.joined(separator: " ")
       if text.columns <= columns { return [text] }
-      guard rows > 1, sentences.count > 1 else { continue }
+      guard rows > 1, sentences.count > 1 || scene.runStatus != nil else { continue }
       if sentences.allSatisfy({ $0.columns <= columns }) { return sentences }
       if [Span(text)].wrapped(width: columns).count == 2 { return [text] }
     }
@@ -132,6 +131,11 @@ struct CommentaryDrawing: Drawing {
       }
       guard scene.showsEvents, !scene.isRunning, scene.upcomingCommand != nil else { return [] }
       return [Span(firstFitting(columns, upcomingCommandTexts), Style(.notice))]
+    }
+    if let words = notice.inWords {
+      guard echoInHeadline == nil else { return [Span(words.detail.sentenceCased)] }
+      let isDescribed = words.isOneEvent && scene.showsEvents && scene.runStatus == nil
+      return [Span(isDescribed ? words.detail : words.text, Style(.notice))]
     }
     let errorPrefix: String = notice.isError ? "\(text(glyphs.rejected)) " : ""
     return [Span(errorPrefix + notice.text, notice.isError ? .fault : Style(.notice))]
@@ -173,5 +177,5 @@ struct CommentaryDrawing: Drawing {
 
 extension SharedState {
   /// Whether the event line sums up a round or a stretch of a run, instead of one event.
-  var showsSummaryOfEvents: Bool { shownRound != nil || playback.headline != nil }
+  var showsSummaryOfEvents: Bool { shownRound != nil || playback.direction == .forwards }
 }

@@ -82,7 +82,8 @@ struct FooterDrawing: ClickableDrawing {
     let ranking: FooterRanking = FooterRanking(model, selection: selection)
     let question: FooterHint? = questionHint
     let bindings: [KeyBinding] = scene.keys.footerBindings(
-      on: scene.tab, including: offeredActions.map(\.action)
+      on: scene.tab,
+      including: offeredActions.map(\.action) + (keepsFaultKeys ? [.delay, .equivocate] : [])
     ).filter { question == nil || $0.action != .quiz }
     var hints: [FooterHint] = ranking.sorted(bindings).compactMap { binding in
       label(for: binding).map {
@@ -120,6 +121,14 @@ struct FooterDrawing: ClickableDrawing {
     hints.insert(contentsOf: urgent, at: min(FooterRanking.urgentCountForOutcome, hints.count))
   }
 
+  /// The keys stay while a crashed replica is selected, and then say how to select another.
+  private var keepsFaultKeys: Bool { model.isInFreePlayOnClusterTab && selection.isNode }
+
+  /// The step key stays while the cluster is idle, and then says how to send a request.
+  private func isSteady(_ action: Action) -> Bool {
+    action == .stepToSignificantEvent(1) && keepsFaultKeys && model.tabTakesKeys
+  }
+
   private func keyLabel(of binding: KeyBinding) -> String {
     scene.asciiIfNeeded(binding.firstLabel).replacing("Ctrl-", with: "^")
   }
@@ -128,8 +137,10 @@ struct FooterDrawing: ClickableDrawing {
   private func label(for binding: KeyBinding) -> String? {
     let action: Action = binding.action
     let offered: OfferedAction? = offeredActions.first { $0.action == action }
-    guard binding.footerPriority != nil || offered?.hint != nil, let key = binding.keys.first,
-      !scene.omitsDetails || action == .continueOrPause, model.performs(action, on: key, scene)
+    guard binding.footerPriority != nil || offered?.hint != nil || FooterRanking.breaksNode(action),
+      let key = binding.keys.first,
+      !scene.omitsDetails || action == .continueOrPause,
+      isSteady(action) || model.performs(action, on: key, scene)
     else { return nil }
     switch action {
     case .continueOrPause: return model.spaceJob?.footerLabel(in: scene)
@@ -141,6 +152,8 @@ struct FooterDrawing: ClickableDrawing {
     case .outcome where model.presentation.isOutcomeOpen || scene.presentation.answer != nil:
       return nil
     case .actionsMenu where offeredActions.isEmpty: return nil
+    case .delay where keepsFaultKeys, .equivocate where keepsFaultKeys:
+      return offered?.hint ?? binding.shortTitle
     case _ where action.needsSelection: return offered?.hint
     default: return offered?.hint ?? binding.shortTitle
     }

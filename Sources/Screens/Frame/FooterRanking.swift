@@ -41,6 +41,10 @@ struct FooterRanking {
     let essentials: [Kind] =
       if model.presentation.isOutcomeOpen {
         [.why, .undo, .startOver, .menu, .crash]
+      } else if model.isInFreePlayOnClusterTab {
+        [.selection, .crash, .otherFault] + (model.isRunning ? [] : [.step]) + [
+          .menu, .undo, motion, .startOver,
+        ]
       } else if model.tab == .cluster {
         [.selection, .undo, .startOver, .crash, .menu, motion, .otherFault]
       } else {
@@ -102,4 +106,9 @@ struct FooterRanking {
     default: binding.group.tab == nil ? .other : .tab
     }
   }
+}
+
+extension Model {
+  /// Whether the footer keeps the keys of the three faults, whatever else it has to leave out.
+  var isInFreePlayOnClusterTab: Bool { tab == .cluster && (lesson == nil || hasPlainFile) }
 }

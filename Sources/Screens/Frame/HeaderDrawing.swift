@@ -12,8 +12,10 @@ struct HeaderDrawing: Drawing {
   /// The protocols on the Compare tab whose simulations have violated an invariant.
   var protocolsWithViolations: [ReplicationProtocol] = []
 
-  /// The room for the view, the primary, the time and the word for running or pausing.
-  private static let usualLeftWidth: Int = 42
+  /// From this width on, the program's name and the cluster's size stand before the view.
+  ///
+  /// A narrower header has to drop the size at times, so it comes last, where that moves nothing.
+  private static let minColumnsForTitle: Int = 120
 
   func screenPart(_ region: Region) -> ScreenPart {
     ScreenPart("header", region, hitTest: { target(at: $0, region) }) { drawHeader(&$0, region) }
@@ -21,9 +23,10 @@ struct HeaderDrawing: Drawing {
 
   /// A click on "paused" or "running" does what Space does.
   private func target(at position: Position, _ region: Region) -> ClickTarget? {
-    let items: [Span] = leftItems(leftWidth(in: region, beside: rightSpans(in: region)))
-    guard items.last == playbackLabel else { return nil }
-    let start: Int = items.dropLast().reduce(region.x + 1) { $0 + $1.columns + 2 }
+    let items: [Span] = leftItems(
+      leftWidth(in: region, beside: rightSpans(in: region)), of: region.columns)
+    guard let index = items.firstIndex(of: playbackLabel) else { return nil }
+    let start: Int = items[..<index].reduce(region.x + 1) { $0 + $1.columns + 2 }
     let isOnLabel: Bool = (start..<start + playbackLabel.columns).contains(position.x)
     return isOnLabel ? .action(.continueOrPause) : nil
   }
@@ -33,11 +36,13 @@ struct HeaderDrawing: Drawing {
   }
 
   private func leftWidth(in region: Region, beside rightSpans: [Span]) -> Int {
-    region.columns - rightSpans.columns - 2
+    region.columns - rightSpans.columns
   }
 
   private var playbackLabel: Span {
     switch scene.playback.direction {
+    case .forwards where scene.playback.animation?.skipsTime ?? false:
+      item("\(text(glyphs.running)) time skips")
     case .forwards: item("\(text(glyphs.running)) running \(scene.preferences.speed.label)")
     case .backwards: item("\(text(glyphs.arrowLeft)) back \(scene.preferences.speed.label)")
     case nil: item("\(text(glyphs.paused)) paused")
@@ -74,7 +79,7 @@ struct HeaderDrawing: Drawing {
     buffer.put(rightSpans, endingAt: region.endX, y: region.y)
     let availableWidth = leftWidth(in: region, beside: rightSpans)
     var usedColumns = 1
-    for item in leftItems(availableWidth) where usedColumns < availableWidth {
+    for item in leftItems(availableWidth, of: region.columns) where usedColumns < availableWidth {
       buffer.put(
         [item], at: Position(x: region.x + usedColumns, y: region.y),
         maxWidth: availableWidth - usedColumns + 1, ellipsis: glyphs.ellipsis)
@@ -86,32 +91,38 @@ struct HeaderDrawing: Drawing {
   ///
   /// Labels are shortened or omitted if space is short. The step, history branch and seed are left
   /// to the timeline row.
-  private func leftItems(_ availableWidth: Int) -> [Span] {
-    let viewLabels = scene.currentViewLabels
-    let (view, primary, shortView): (Span, Span, Span) = (
-      item(viewLabels.viewLabel), item(viewLabels.primaryLabel), item(viewLabels.shortLabel)
-    )
-    let time: Span = item("\(scene.now.roundedSecondsText) s", .time)
-    let playbackLabel: Span = playbackLabel
-    let essentialItems: [Span] = [view, primary, time]
-    let sizeLabelCandidates: [Span] = clusterSizeLabels.map { item($0, .members) }
+  private func leftItems(_ availableWidth: Int, of columns: Int) -> [Span] {
+    let labels = scene.currentViewLabels
+    let view = item(labels.viewLabel)
+    let shortView = item(labels.shortLabel)
+    let sizes: [Span] = clusterSizeLabels.map { item($0, .members) }
+    let steady = steadyItems(columns)
+    let withoutTitle = steadyItems(0)
+    var candidates: [[Span]] = [columns >= Self.minColumnsForTitle ? steady : steady + [sizes[0]]]
     // During and after a reconfiguration, keep the membership visible even in a narrow header.
-    let keepsSize: Bool = showsEpoch || scene.pointedItems.includes(.cluster(.members))
-    var candidates: [[Span]] = [
-      [item("PBFTScope"), sizeLabelCandidates[0]] + essentialItems,
-      [sizeLabelCandidates[0]] + essentialItems,
-    ]
-    if keepsSize {
-      for rest in [essentialItems, [view, time], [shortView]] {
-        candidates += sizeLabelCandidates.map { [$0] + rest }
+    if showsEpoch || scene.pointedItems.includes(.cluster(.members)) {
+      for rest in [withoutTitle, [view, timeLabel, playbackLabel], [shortView, playbackLabel]] {
+        candidates += sizes.map { rest + [$0] }
       }
     }
     // The logs also mark the primary, but nothing else says whether the cluster runs.
-    candidates += [essentialItems, [view, time], [shortView, time], [view], [shortView], []]
-    candidates = candidates.map { $0 + [playbackLabel] }
-    let fittingItems = candidates.first { $0.reduce(0) { $0 + $1.columns + 2 } <= availableWidth }
-    return fittingItems ?? candidates[candidates.count - 1]
+    let shorter: [[Span]] = [[view, timeLabel], [shortView, timeLabel], [view], [shortView]]
+    candidates += [withoutTitle] + shorter.map { $0 + [playbackLabel] }
+    return candidates.first { Self.width(of: $0) <= availableWidth } ?? [playbackLabel]
   }
+
+  private var timeLabel: Span { item("\(scene.now.roundedSecondsText) s", .time) }
+
+  /// Returns the labels that keep their places in a header of this width, whatever the faults.
+  private func steadyItems(_ columns: Int) -> [Span] {
+    let labels = scene.currentViewLabels
+    let title =
+      columns >= Self.minColumnsForTitle
+      ? [item("PBFTScope"), item(clusterSizeLabels[0], .members)] : []
+    return title + [item(labels.viewLabel), item(labels.primaryLabel), timeLabel, playbackLabel]
+  }
+
+  private static func width(of items: [Span]) -> Int { items.reduce(0) { $0 + $1.columns + 2 } }
 
   /// Whether the members have changed or are changing, or a lesson is about to change them.
   private var showsEpoch: Bool {
@@ -159,32 +170,17 @@ struct HeaderDrawing: Drawing {
   /// The wording is shortened to leave room for the left side. Network faults are abbreviated if
   /// necessary, but never omitted.
   func faultStatusSpans(_ columns: Int) -> [Span] {
-    // The view and the word for running or pausing always have room.
-    let leftSideWidth: Int = scene.currentViewLabels.shortLabel.columns + playbackLabel.columns + 6
-    let fullStatus: [Span] = faultStatusSpans(abbreviationLevel: 0)
+    let statuses: [[Span]] = (0...3).map(faultStatusSpans(abbreviationLevel:))
     let networkLabels: [String] =
       NetworkSummary.isEmpty(for: world) ? [] : scene.network.faultLabels
-    if networkLabels.isEmpty, fullStatus.columns + leftSideWidth <= columns { return fullStatus }
-    let statusTexts = [fullStatus] + [1, 2, 3].map(faultStatusSpans(abbreviationLevel:))
-    guard let shortestLabel = networkLabels.last else {
-      return statusTexts.first { $0.columns + leftSideWidth <= columns } ?? statusTexts[3]
+    let prefixes: [[Span]] = networkLabels.isEmpty ? [[]] : networkLabels.map(styledNetworkLabel)
+    let candidates: [[Span]] = prefixes.flatMap { prefix in statuses.map { prefix + $0 } }
+    // If the steady labels cannot all stay, the view and the word for running or pausing do.
+    for left in [steadyItems(columns), [item(scene.currentViewLabels.shortLabel), playbackLabel]] {
+      let room = columns - Self.width(of: left) - 1
+      if let fitting = candidates.first(where: { $0.columns <= room }) { return fitting }
     }
-    // Use a detailed network-fault label only if it leaves room for the time and the leader on the
-    // left.
-    let detailedLabel = networkLabels.dropLast(2).first {
-      statusTexts[0].columns + $0.columns + 2 + Self.usualLeftWidth <= columns
-    }
-    if let detailedLabel { return styledNetworkLabel(detailedLabel) + statusTexts[0] }
-    // The warning about disabled rules is long, so always abbreviate the status text if it includes
-    // that warning. This leaves room for the view and the leader.
-    let candidateStatusTexts: [[Span]] =
-      scene.disabledRulesWarnings.isEmpty ? statusTexts : [statusTexts[3]]
-    let networkAndStatusTexts = networkLabels.suffix(3).flatMap { networkLabel in
-      candidateStatusTexts.map { styledNetworkLabel(networkLabel) + $0 }
-    }
-    return networkAndStatusTexts.first { $0.columns + leftSideWidth <= columns }
-      ?? styledNetworkLabel(
-        shortestLabel) + statusTexts[3]
+    return candidates[candidates.count - 1]
   }
 
   private func styledNetworkLabel(_ text: String) -> [Span] {

@@ -22,19 +22,19 @@ struct TimelineRowDrawing: ClickableDrawing {
     let stepCounter = "\(history.step)".rightAligned(endStepText.columns) + "/\(endStepText)"
     let showsNames: Bool =
       scene.showsBranchNames || scene.pointedItems.includes(.cluster(.branches))
-    let words: String? = scene.words(forBranch: history.branch)
+    let words: String? = scene.words(forBranch: history.branch, isBrief: true)
     let name: String = words ?? (showsNames ? history.branches[history.branch].name : "")
     // To leave room for the bar, truncate a long branch name, and write `s` instead of `seed`
     // before a long seed.
-    let nameWidth =
-      name == history.branches[history.branch].name
-      ? max(min(18, region.columns / 6), 6) : min(40, region.columns / 3)
+    let isPhrase = name != history.branches[history.branch].name
+    let nameWidth = isPhrase ? min(40, region.columns / 3) : max(min(18, region.columns / 6), 6)
     let shortName = name.truncated(toColumns: nameWidth, ellipsis: text(glyphs.ellipsis))
     let stepPrefix = region.columns >= 76 ? "step " : ""
     let seed = "\(world.configuration.seed)"
     let left = [
-      Span(name.isEmpty ? " " : " \(shortName) ", Style(.label, .bold)).highlighted(
-        if: scene.highlights.includes(.cluster(.branches))), Span(stepPrefix, .label),
+      Span(name.isEmpty ? " " : " \(shortName)\(isPhrase ? "," : "") ", Style(.label, .bold))
+        .highlighted(
+          if: scene.highlights.includes(.cluster(.branches))), Span(stepPrefix, .label),
       Span(stepCounter, Style(.plain, .bold)),
       Span(" "),
     ]
@@ -157,6 +157,7 @@ struct TimelineRowDrawing: ClickableDrawing {
     case .currentStep: Span(text(glyphs.currentPosition), Style(.focus))
     case .violation: Span("!", Style(.alert))
     case .note: Span("\"", Style(.lesson))
+    case .repair: Span(text(glyphs.done), .success)
     case .fault: Span(text(glyphs.rejected), .fault)
     case .viewEntered(let view): Span("\(formatter.terms.view) \(view.name)", Style(.viewChange))
     case .fork: Span(text(glyphs.lightLines.teeDown), Style(.label, .bold))

@@ -333,8 +333,8 @@ extension KeyTable {
       [.function(5), .character("P")], "P F5", .runFromStart, "replay",
       "replay from the start, or start the lesson",
       "press twice to restart a lesson", in: .playback),
-    KeyBinding("*", .faster, "faster", "run faster", in: .playback),
-    KeyBinding("_", .slower, "slower", "run slower", in: .playback),
+    KeyBinding("*", .faster, "faster", "raise the speed of a run", in: .playback),
+    KeyBinding("_", .slower, "slower", "lower the speed of a run", in: .playback),
     KeyBinding("\"", .addNote, "note", "add a note to the current step", in: .playback),
     KeyBinding(
       [.character("U"), .delete], "U Del", .undo, "take back",

@@ -79,7 +79,7 @@ extension Model {
     }
     let hints = attempt.assignment.hints
     let index = min(lesson?.shownHintCount ?? 0, hints.count - 1)
-    notice = Notice("hint \(index + 1) of \(hints.count): \(hints[index])")
+    notice = Notice("hint \(index + 1) of \(hints.count): \(hints[index])", .lasting)
     lesson?.shownHintCount = min(index + 1, hints.count)
   }
 }

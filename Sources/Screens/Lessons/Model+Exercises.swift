@@ -80,7 +80,7 @@ extension Model {
     guard attempt.isSolved else {
       throw InputRefusal("solve the task first to see the solution; \(hint(.hints))")
     }
-    notice = Notice(attempt.assignment.solution.map(\.text).joined(separator: "; "))
+    notice = Notice(attempt.assignment.solution.map(\.text).joined(separator: "; "), .lasting)
   }
 
   /// Marks the open exercise as unsolved and restarts it.

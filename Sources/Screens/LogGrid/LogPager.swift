@@ -101,7 +101,9 @@ struct LogPager: Drawing {
 
   /// The longest page that fits, and that has the chosen sequence number or the cluster's work.
   private var pageWithCurrentWork: LogPage {
-    let anchor: Int = (scene.chosenSequence ?? scene.logGrid.front).number
+    let isSingledOut =
+      scene.chosenSequence != nil || scene.openOutcome != nil && world.loadInterval != nil
+    let anchor: Int = (isSingledOut ? scene.focusedSequence : scene.logGrid.front).number
     func page(count: Int) -> LogPage {
       // Long pages overlap by one, so that the latest executed entry stays in sight.
       let overlap: Int = count > 5 ? 1 : 0

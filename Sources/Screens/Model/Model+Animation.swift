@@ -26,6 +26,9 @@ struct PlaybackAnimation: Hashable, Sendable {
 
   var end: Instant { eventTimes.last ?? start }
 
+  /// Whether it passes over a long wait, in no more wall time than a short one takes.
+  var skipsTime: Bool { end > start + .milliseconds(2_500) }
+
   var currentTime: Instant { start.interpolated(to: end, by: progress) }
 
   /// Returns the animation's length in microseconds of real time.
@@ -75,10 +78,14 @@ extension Model {
   /// The significant events that one tick plays.
   ///
   /// Under traffic they grow with the messages of a request, so that requests finish at one rate.
+  /// A view change is not sped up, because it would be over before its text can be read.
   private var eventsPerTick: Int {
     guard world.loadInterval != nil, !isBeforeLessonStop else { return 1 }
-    return max(Self.trafficAcceleration, cluster.replicaCount * cluster.replicaCount / 4)
+    let count = max(Self.trafficAcceleration, cluster.replicaCount * cluster.replicaCount / 4)
+    return isInViewChange ? count / Self.trafficAcceleration : count
   }
+
+  private var isInViewChange: Bool { world.clusterView.isChanging }
 
   /// The real time until the next playback tick.
   var playbackTickInterval: Duration {
@@ -88,16 +95,17 @@ extension Model {
         (currentAnimation.lengthInMicroseconds(at: preferences.speed)
           * (1 - currentAnimation.progress)).rounded(.up))
     )
-    return isAnimated ? min(remainingTime, PlaybackAnimation.frameDuration) : remainingTime
+    let interval = isAnimated ? min(remainingTime, PlaybackAnimation.frameDuration) : remainingTime
+    return min(interval, notice?.remainingTime ?? interval)
   }
 
   /// Advances playback by one tick, and returns the number of simulation steps that are now due.
-  mutating func advanceFrame() -> Int {
+  mutating func advanceFrame(by elapsed: Duration) -> Int {
     guard var animation = playback.animation else {
       return preferences.speed.stepsPerTick * eventsPerTick
     }
     animation.progress +=
-      Double(playbackTickInterval.microseconds)
+      Double(elapsed.microseconds)
       / animation.lengthInMicroseconds(at: preferences.speed)
     let isOver: Bool = animation.progress > 0.9999
     playback.animation = isOver ? nil : animation
@@ -123,7 +131,7 @@ extension Model {
     else { return }
     var lookaheadModel: Model = self
     var eventTimes: [Instant] = []
-    for _ in 0..<eventsPerTick {
+    for _ in 0..<eventsPerTick where lookaheadModel.isInViewChange == isInViewChange {
       // If the run cannot go on, playback says so when it gets there.
       try? lookaheadModel.advancePastRoutineEvents { eventTimes.append($0) }
     }
@@ -131,7 +139,7 @@ extension Model {
     playback.animation = PlaybackAnimation(
       firstStep: history.step, start: world.now, eventTimes: eventTimes,
       endsWithDelivery: lookaheadModel.history.recentEvents.last?.first?.kind.messageWithID != nil,
-      acceleration: min(eventsPerTick, Self.trafficAcceleration),
+      acceleration: isInViewChange ? 1 : min(eventsPerTick, Self.trafficAcceleration),
       historyPosition: positionInHistory(ofStep: history.step))
   }
 

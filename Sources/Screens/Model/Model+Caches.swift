@@ -21,7 +21,7 @@ extension Model {
   package mutating func refreshDiagnoses() {
     var cache: DiagnosisCache = historyCache.diagnoses
     let subjects: [Diagnosis.Subject?] = [
-      workQueue.runsWorkInSlices ? .overview : nil, window?.diagnosisSubject(in: Scene(self)),
+      workQueue.runsWorkInSlices ? overviewSubject : nil, window?.diagnosisSubject(in: Scene(self)),
     ]
     cache.update(subjects.compactMap(\.self), from: self)
     historyCache.diagnoses = cache

@@ -1,3 +1,5 @@
+internal import PBFT
+
 /// Shows notices, refusals and reports.
 extension Model {
   /// Shows why an input was refused, at the prompt if that is still open, and ends any pasted lines.
@@ -21,10 +23,16 @@ extension Model {
     notice = Notice(error: reason)
   }
 
-  /// Shows a notice, such as the result of a file operation, until the next key press.
+  /// Shows a notice, such as the result of a file operation.
   package mutating func showNotice(_ text: String) {
     returnToTab()
     notice = Notice(text)
+  }
+
+  /// Counts the wall time for which a run has shown the notice, and removes an echo whose time is up.
+  mutating func ageNotice(by time: Duration) {
+    notice?.shownMicroseconds += time.microseconds
+    if notice?.remainingTime == .seconds(0) { notice = nil }
   }
 
   /// Says that the user stopped a file operation, and discards the rest of a paste.
@@ -35,11 +43,11 @@ extension Model {
 
   /// Adds text to the notice that is showing, so that an error from start-up is not lost.
   mutating func appendNotice(_ text: String) {
-    guard let notice else { return self.notice = Notice(text) }
+    guard let notice else { return self.notice = Notice(text, .lasting) }
     self.notice =
       notice.isError
       ? Notice(error: "\(notice.text); \(text)")
-      : Notice("\(text); \(notice.text)")
+      : Notice("\(text); \(notice.text)", .lasting)
   }
 
   /// Shows the report from loading a saved session.
@@ -49,7 +57,7 @@ extension Model {
     if lines.count > 1 {
       show(lines, titled: "About this session")
     } else if let line = lines.first {
-      notice = Notice(line + (notice.map { "; " + $0.text } ?? ""))
+      notice = Notice(line + (notice.map { "; " + $0.text } ?? ""), .lasting)
     }
   }
 

@@ -1,3 +1,4 @@
+internal import PBFT
 internal import Language
 internal import Simulation
 
@@ -64,15 +65,17 @@ extension Model {
   }
 
   mutating func tick() {
+    let elapsed = playbackTickInterval
+    if isRunning { ageNotice(by: elapsed) }
     switch playback.direction {
     case nil: continueStepAnimation()
-    case .forwards: tickForwards()
+    case .forwards: tickForwards(after: elapsed)
     case .backwards: tickBackwards()
     }
   }
 
-  private mutating func tickForwards() {
-    for _ in 0..<advanceFrame() {
+  private mutating func tickForwards(after elapsed: Duration) {
+    for _ in 0..<advanceFrame(by: elapsed) {
       let step = history.step
       guard step < history.end || world.nextEvent != nil else { return isRunning = false }
       do throws(InputRefusal) { try advance() } catch {

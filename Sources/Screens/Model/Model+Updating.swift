@@ -1,4 +1,5 @@
 package import Cells
+internal import Evidence
 internal import Language
 internal import Scenarios
 internal import Simulation
@@ -83,6 +84,8 @@ extension Model {
     advanceTourIfStepDone()
     refreshLesson()
     refreshPresentation()
+    historyCache.messages.keptStep = openOutcome?.shown.outcome.sendStepOfExplainedRequest
+    historyCache.messages.update(from: history)
     refreshBookmark()
     refreshHeadline()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }

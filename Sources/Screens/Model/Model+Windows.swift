@@ -121,7 +121,7 @@ extension Model {
   ///
   /// If the replica has finished the sequence number in progress, it explains the next one.
   private var initialGridCell: PhaseGridCell {
-    let n: SequenceNumber = Scene(self).focusedSequence
+    let n: SequenceNumber = Scene(self).focus.sequenceToInspect
     if n == cursor.sequence || n == world.sequenceInViolation || n > world.lastExecuted(of: replica)
     {
       return PhaseGridCell(n, at: replica, in: world)

@@ -29,7 +29,7 @@ package struct Model: SharedState, Sendable {
   /// Set while the last key was a capital that acted as a shortcut in a searchable list.
   var interruptedSearch: InterruptedSearch?
   package internal(set) var prompt: Prompt = Prompt()
-  /// The status or error message that is shown until the next key press.
+  /// The status or error message that is shown until the next key press, or an echo until its time is up.
   package internal(set) var notice: Notice?
 
   package init(

@@ -1,18 +1,20 @@
 internal import Simulation
 
 extension Model {
+  /// At the highest speed a round lasts less than a frame.
+  private var runsByRounds: Bool {
+    playback.direction == .forwards && world.loadInterval == nil && preferences.speed != .fastest
+  }
+
   mutating func advanceHeadline() {
-    // At the highest speed a round lasts less than a frame.
-    let byRounds: Bool = world.loadInterval == nil && preferences.speed != .fastest
-    playback.headline?.advance(in: history, byRounds: byRounds)
+    let history = history
+    if runsByRounds { playback.headline?.advance(in: history) }
   }
 
   /// Starts the headline with the run, and again after each of the user's commands.
   mutating func refreshHeadline() {
-    let isCurrent: Bool = playback.headline?.position == history.moment
-    guard playback.direction != .forwards || !isCurrent else { return }
-    playback.headline = nil
-    guard playback.direction == .forwards else { return }
-    playback.headline = RunHeadline(commentary.headlineTexts, in: history)
+    if runsByRounds, playback.headline?.position == history.moment { return }
+    playback.headline =
+      runsByRounds ? RunHeadline(commentary.pausedHeadlineTexts, in: history) : nil
   }
 }

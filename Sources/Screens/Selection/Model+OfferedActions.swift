@@ -38,7 +38,7 @@ extension Model {
         : OfferedAction(
           action: .crash, title: "Crash", hint: "crash", commands: [.crash(id)],
           explanation:
-            "\(id) sends and receives nothing (press \(keys.name(of: .crash)) to restart it)"),
+            "press \(keys.name(of: .crash)) to restart it"),
       restart, delayAction(for: .replica(id)),
     ]
     actions.insert(contentsOf: cellActions, at: 1)
@@ -104,7 +104,8 @@ extension Model {
       action: .delay,
       title: isDelayed ? "Stop delaying its messages" : "Delay its messages by 500 ms",
       hint: isDelayed ? "heal" : "delay",
-      commands: [isDelayed ? commandToEndDelay(on: links) : .delay(links, by: .milliseconds(500))])
+      commands: [isDelayed ? commandToEndDelay(on: links) : .delay(links, by: .milliseconds(500))],
+      explanation: isDelayed ? nil : "press \(keys.name(of: .delay)) to end the delay")
   }
 
   // MARK: Client actions

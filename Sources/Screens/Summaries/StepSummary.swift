@@ -1,10 +1,10 @@
 internal import Scenarios
 internal import Language
 package import Cells
-package import Evidence
+internal import Evidence
 internal import Explanations
 package import PBFT
-internal import Simulation
+package import Simulation
 
 /// The text that the Cluster tab shows at one step, for export to a web page.
 package struct ClusterSummary: Sendable {
@@ -28,7 +28,7 @@ package struct ClusterSummary: Sendable {
   /// The sequence number on the cards; nil if it is finished and violates nothing.
   package let unsettledSequence: SequenceNumber?
   package let isFocusOnViolation: Bool
-  package let diagramFocus: MessageDiagramLog.Focus
+  package let followedRequest: RequestName?
   package let replicaSummaries: [ReplicaSummary]
   /// A line for each client that has sent a request.
   package let clientLines: [[Span]]
@@ -64,7 +64,7 @@ extension ClusterDrawing {
       ] + header.faultStatusSpans(100) + pointedFacts,
       logGridRows: grid.tableRows, logLegend: grid.legendLine(width: 2 * Self.summaryGridWidth),
       unsettledSequence: scene.isFocusUnsettled ? scene.focusedSequence : nil,
-      isFocusOnViolation: world.sequenceInViolation != nil, diagramFocus: scene.diagramFocus,
+      isFocusOnViolation: world.sequenceInViolation != nil, followedRequest: scene.focus.request,
       replicaSummaries: cards,
       clientLines: world.clients.filter {
         $0.outstandingRequest != nil || $0.lastAcceptedReply != nil

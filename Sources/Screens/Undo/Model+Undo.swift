@@ -1,3 +1,4 @@
+internal import Explanations
 internal import Language
 internal import Simulation
 
@@ -79,10 +80,16 @@ extension Model {
   private func name(ofCommandsAfter start: Int, upTo end: Int) -> String {
     let (own, hasSetUp): ([Command], Bool) = userCommands(after: start, upTo: end)
     let question: AskedQuestion? = history.latestQuestion.flatMap { $0.start == start ? $0 : nil }
+    guard display.isPlainMode else {
+      let parts = question.flatMap { $0.end <= end && !$0.parts.isEmpty ? $0.parts : nil }
+      let words = history.world(at: start).phrase(
+        for: parts ?? own.withoutSupportingRequests.map(QuestionPart.init))
+      return "\"\(words)\"" + (hasSetUp ? " and its set-up" : "")
+    }
     return Self.name(of: own, asking: question?.words ?? "", hasSetUp: hasSetUp)
   }
 
-  /// Returns what a notice calls some commands: the commands themselves, or else their question.
+  /// Returns what plain mode calls some commands: the commands themselves, or else their question.
   static func name(of commands: [Command], asking words: String, hasSetUp: Bool) -> String {
     let setUp: String = hasSetUp ? " and its set-up" : ""
     guard commands.count > 4, !words.isEmpty else { return "`\(commands.summary)`" + setUp }

@@ -19,7 +19,8 @@ extension Model {
     switch session {
     case .cluster(_, let plan):
       let warning: String = plan.remark.map { "; " + $0 } ?? ""
-      let commands: String = plan.commands.isEmpty ? "" : " (commands: \(plan.commands.summary))"
+      let commands: String =
+        plan.commands.isEmpty || !display.isPlainMode ? "" : " (commands: \(plan.commands.summary))"
       let announcement = "this is a new cluster\(warning); \(hints)\(commands)"
       try give(.opening(plan, announcement: announcement))
       playback.hasOwnWork = !plan.ownIndices.isEmpty

@@ -1,4 +1,5 @@
 internal import Cells
+internal import Language
 
 /// The help window, which lists the key bindings and the legend of symbols.
 struct HelpWindow: ScrollingWindow {
@@ -67,7 +68,7 @@ struct HelpTextBuilder: Drawing {
   /// The row at which the legend begins.
   var legendStartRow: Int {
     let sectionStartRows = helpSectionStartRows
-    return sectionStartRows[sectionStartRows.count - legend.count - 2]
+    return sectionStartRows[sectionStartRows.count - legend.count - 3]
   }
 
   private func matchingHelpSections(width: Int, _ filter: SearchFilter = SearchFilter())
@@ -89,7 +90,8 @@ struct HelpTextBuilder: Drawing {
       helpSections.insert(contentsOf: essentialSections(width: width, keyWidth), at: 0)
     }
     let inputDeviceSections: [LegendSection] = [
-      ("Mouse", mouseHelp), ("Presentation remote", presentationRemoteHelp),
+      ("Tab bar", tabBarHelp), ("Mouse", mouseHelp),
+      ("Presentation remote", presentationRemoteHelp),
     ].map {
       title, lines in
       LegendSection(title: title, lines: lines.map { (Span($0.0, Style(.key)), $0.1) })
@@ -153,6 +155,14 @@ struct HelpTextBuilder: Drawing {
         ? [keyOrSymbol, Span("".leftAligned(keyWidth - keyOrSymbol.columns))] + text
         : [Span("".leftAligned(keyWidth))] + text
     }
+  }
+
+  private var tabBarHelp: [(String, String)] {
+    let others = Tab.allCases.filter { !TabBarDrawing.mainTabs.contains($0) }
+    let keys = others.map { "\(scene.keys.name(of: .showTab($0))) for \($0.title)" }
+    return [
+      ("more" + text(glyphs.ellipsis), "The other tabs: press \(keys.joinedAsList(with: "or"))")
+    ]
   }
 
   private var mouseHelp: [(String, String)] {

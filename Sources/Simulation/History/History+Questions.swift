@@ -77,14 +77,14 @@ extension History {
     branches[owner].questions.replaceSubrange(first..<last, with: [question])
   }
 
-  /// Returns the words that a branch has added to a question, without those from before its fork.
-  package func words(of question: AskedQuestion, addedOn index: Int) -> String {
+  /// Returns the parts that a branch has added to a question, without those from before its fork.
+  package func parts(of question: AskedQuestion, addedOn index: Int) -> [QuestionPart] {
     let forkStep: Int = branches[index].forkStep
     guard question.start < forkStep,
       let shared = lastQuestion(
         on: index, where: { $0.end <= forkStep && $0.start == question.start })
-    else { return question.words }
-    return Array(question.parts.dropFirst(shared.parts.count)).text
+    else { return question.parts }
+    return Array(question.parts.dropFirst(shared.parts.count))
   }
 
   private func lastQuestion(on index: Int? = nil, where isMatch: (AskedQuestion) -> Bool)

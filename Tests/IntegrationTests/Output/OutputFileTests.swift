@@ -33,7 +33,7 @@ import Testing
       switch self {
       case .trace: "{\"format\":\"pbftscope-trace\""
       case .svg: "<svg "
-      case .textScreenshot: " PBFTScope "
+      case .textScreenshot: " view 0 "
       case .save: "world n=4"
       }
     }

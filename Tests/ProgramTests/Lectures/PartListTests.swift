@@ -69,7 +69,7 @@ import Testing
     var program = try HeadlessProgram()
     program.type("cO0rO:play-answer 1\n ")
     #expect(
-      program.screen.text.contains(" crash R0 step"))
+      program.screen.text.contains(" R0 crashed, step"))
   }
 
   @Test func `the export says what the user did, with each note once`() throws {

@@ -32,7 +32,7 @@ private let request = "request alice append x a"
     ),
     (
       "world K=2 L=4; load 300ms; run 2s; load off; run 1s; crash R0; restart R0 amnesia; request alice put q 1; run 250ms",
-      "Q", ["no messages stored"], "messages yet"
+      "Q down", ["no messages stored"], "messages yet"
     ),
     (
       "misbehave R0 by-hand; request alice put x 1; run until R0 pre-prepared 1; alter PRE-PREPARE R0>R1 n 2; alter PRE-PREPARE R0>R2 corrupt; request bob put y 2; run 350ms",

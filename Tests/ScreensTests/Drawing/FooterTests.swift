@@ -9,8 +9,8 @@ struct FooterTests {
     ("", "space run → step c crash R0 d delay e equivocate b what if y why ? help"),
     ("2", "space run → step c crash R2 d delay e equivocate b what if y why ? help"),
     ("space", "space pause a traffic c crash R0 d delay e equivocate b what if ? help"),
-    ("c", "space run → step c restart R0 b what if U undo ^R start over ? help"),
-    ("a c", "space pause a traffic c restart R0 b what if U undo ^R start over ? help"),
+    ("c", "space run → step c restart R0 d delay e equivocate b what if ? help"),
+    ("a c", "space pause c restart R0 d delay e equivocate b what if U undo ? help"),
   ])
   func theBasicKeysComeFirst(keys: String, footer: String) throws {
     var driver = try ScreenDriver("")

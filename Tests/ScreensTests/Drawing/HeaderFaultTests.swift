@@ -18,7 +18,7 @@ import Testing
   ) throws {
     var driver = try ScreenDriver(settings)
     driver.pressKeys(keys)
-    driver.expect("faulty 2/1: \(warning)")
+    #expect(driver.words(of: "header").replacing(":", with: "").contains("2/1 \(warning)"))
     #expect(
       driver.model.commentary.statusReportLines.contains { $0.contains(": \(phrase) (R0 ") }
     )
@@ -35,7 +35,7 @@ import Testing
     (["lose COMMIT *>R3"], "COMMITs to R3 lost"),
     (["lose COMMIT *>R0", "lose COMMIT *>R1", "lose COMMIT *>R2"], "COMMITs to R0-R2 lost"),
     (["cut COMMIT *>* v0", "hold every PREPARE *>* v1"], "v0 COMMITs cut, v1 PREPAREs held"),
-    (["delay R0>* 1s", "delay R1>* 1s"], "links from R0 R1 slow"),
+    (["delay R0>* 1s", "delay R1>* 1s"], "R0 R1 slow"),
     (["cut R0>R1", "cut R0>R2", "cut R1>R3"], "some links cut"),
     (["cut R0>R1", "delay R2>* 1s", "hold R3>R1"], "link cut +2 more"),
   ])
@@ -45,6 +45,7 @@ import Testing
     var driver = try ScreenDriver("")
     driver.resize(84, 24)
     for command in commands { driver.command(command) }
+    driver.resize(100, 24)
     #expect(driver.words(of: "header").contains(label), "\(driver.text)")
   }
 }

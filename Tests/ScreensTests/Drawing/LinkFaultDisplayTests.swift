@@ -72,7 +72,8 @@ import Testing
         let screen = tabDriver.render(columns, rows)
         let header = screen.lines(of: Region(x: 0, y: 0, columns: columns, rows: 1))[0]
         #expect(
-          header.contains(#/link|partition|COMMITs|PREPAREs/#) == !faultyLinks.isEmpty,
+          header.contains(#/link|partition|split|faults|slow|loss|lost|cut|held|duplicated/#)
+            == !faultyLinks.isEmpty,
           "round \(round): \(header)")
         #expect(
           header.contains(#/\b(T|timeout)\b/#) == !customTimeoutReplicas.isEmpty,
@@ -170,7 +171,7 @@ import Testing
         #expect(
           network.partitionSides.count == 2 && network.otherFaults.isEmpty,
           "\(word) of R\(replicaIndex)")
-        partitionLabels.insert(network.faultLabels[1])
+        partitionLabels.insert(network.partitionLabel)
         // Neither side has a quorum.
         let largestSideSize =
           network.partitionSides.map { $0.count(where: \.isReplica) }.max() ?? replicaCount
@@ -212,11 +213,11 @@ import Testing
   {
     var driver = try ScreenDriver().withCards
     driver.command("partition R0 R1 alice bob | R2 R3")
-    #expect(driver.render(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))
+    #expect(driver.render(100, 28).text.contains("R0 R1 split from R2 R3  faulty 0/1"))
     driver.command("heal")
     driver.command("delay R2>* 500ms")
-    #expect(driver.shows("link R2>* +500ms  faulty 0/1") && driver.shows("+500ms to all"))
+    #expect(driver.shows("R2 slow  faulty 0/1") && driver.shows("+500ms to all"))
     driver.command("heal R2>R0")
-    #expect(driver.render(160, 45).text.contains("link R2>R1 +500ms, R2>R3 +500ms"))
+    #expect(driver.render(160, 45).text.contains("links from R2 to R1 R3 alice bob slow"))
   }
 }

@@ -45,7 +45,8 @@ import Testing
   func `a command is described once, paused or running`(keys: String) throws {
     var driver = try ScreenDriver("")
     driver.type(keys)
-    #expect(driver.lines(of: "commentary").count { $0.contains("500ms") } == 1, "\(driver.text)")
+    #expect(
+      driver.lines(of: "commentary").count { $0.contains(#/500 ?ms/#) } == 1, "\(driver.text)")
   }
 
   @Test func `an outcome replaces the event and the waiting line`() throws {

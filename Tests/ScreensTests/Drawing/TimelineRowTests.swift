@@ -24,7 +24,8 @@ import Testing
       for columns in stride(from: 60, through: 160, by: 20) {
         for rows in [18, 24, 45] {
           let row = driver.timeline(columns, rows)
-          #expect(row.contains(" crash R0 ") && row.contains("\(step)/\(end) "), "\(keys): \(row)")
+          #expect(
+            row.contains(" R0 crashed, ") && row.contains("\(step)/\(end) "), "\(keys): \(row)")
           #expect(row.contains(hash) && row.contains("seed 1"), "\(keys): \(row)")
           #expect(row.contains("├") && row.contains("●"), "\(keys): \(row)")
         }

@@ -55,7 +55,7 @@ import Testing
       "A keeps seq 1"),
     Question(
       "What if the primary is only slow?", within: 6, "b s l enter )", "view 1 primary R1",
-      "faulty 0/1", "R0>* +5s"),
+      "faulty 0/1", "R0 slow"),
     Question(
       "What if a backup lies to the client?", within: 12, "3 b l i e enter ] ] ] ] Q", "○ \"LIE\"",
       "accepts the result \"a\""),
@@ -65,7 +65,7 @@ import Testing
       "R3 receives DATA for seq 5 from R2, installs the state of checkpoint 5"),
     Question(
       "Can two Byzantine replicas together cause a fork?", within: 10, "e 1 e } } }",
-      "R1 ◆ COLLUDES", "VIOLATED agreement",
+      "R1 ◆ COLLUDES", "agreement is violated",
       "1 A executed ≠ 1 B executed ≠"),
     Question(
       "What does a 2–2 partition do?", within: 4, "b p enter }", "side 1: R0 R1", "side 2: R2 R3",

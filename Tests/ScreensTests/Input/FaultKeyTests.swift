@@ -144,7 +144,7 @@ import Testing
     ("crash R0;run 1500ms", "The primary R0 has crashed. Waiting for a timeout and a view change"),
     (
       "crash R0;crash R1;run 6s",
-      "R0 and R1 have crashed. Waiting for 1 more VIEW-CHANGE at R2; type :restart R1"
+      "Only R2 and R3 are running, short of a quorum of 3. R0 and R1 have crashed. Waiting for 1 more VIEW-CHANGE at R2; type :restart R1"
     ),
     (
       "delay R0>R3 500ms;run 500ms",

@@ -62,7 +62,8 @@ import Testing
     driver.press(.stepBack, times: 4)
     driver.press(.character("c"))
     #expect(
-      driver.shows(" crash R0 step 6/6 ") && driver.shows("on a new branch, keeping the old one"))
+      driver.shows(" R0 crashed, step 6/6 ") && driver.shows("on a new branch, keeping the old one")
+    )
     driver.press(.character("o"))
     #expect(driver.shows("branch 1 of 2") && driver.timeline().contains(" step 9/9 "))
     #expect(driver.model.history.end == 9)
@@ -80,10 +81,10 @@ import Testing
     driver.command("goto 5 of main")
     driver.press(.character("c"))
     #expect(driver.model.history.branches.count == 2 && driver.model.history.branch == 1)
-    #expect(driver.shows("crash R0 (already on branch \"crash R0\")"), "\(driver.text)")
+    #expect(driver.shows("already on branch \"R0 crashed\""), "\(driver.text)")
     driver.command("goto 1 of main")
     driver.command("run 130ms")
-    #expect(driver.shows("run 130ms (already on branch 1)"), "\(driver.text)")
+    #expect(driver.shows("already on branch 1"), "\(driver.text)")
     driver.command("goto 1")
     driver.command("break R1 prepared 1")
     driver.command("run until alice/1 accepted")
@@ -99,7 +100,7 @@ import Testing
     driver.press(.escape, .character("x"))
     #expect(driver.model.world.inFlight.count == 2)
     driver.press(.down, .character("g"))
-    #expect(driver.shows("deliver #"))
+    #expect(driver.shows("R1 receives PRE-PREPARE"))
   }
 
   @Test func `the command prompt offers Tab completion and lets the user edit a rejected command`()

@@ -15,7 +15,7 @@ import Testing
     driver.pressKeys(keys)
     #expect(driver.model.isRunning && driver.model.notice == nil)
     driver.runToEnd()
-    #expect(driver.model.notice == nil && driver.footer.hasPrefix("space send a traffic"))
+    #expect(driver.model.notice == nil && driver.footer.hasPrefix("space send"))
     let count = driver.commands.count
     driver.pressKeys("space")
     #expect(driver.model.isRunning && driver.commands.count == count + 1)
@@ -95,7 +95,10 @@ import Testing
     var lines = driver.headlines { $0.model.world.replicas.allSatisfy { $0.lowWatermark > .zero } }
     driver.pressKeys("c")
     lines += driver.headlines { $0.model.world.replicas[3].enteredView == View(1) }
-    let subjects = ["every 300 ms", "checkpoint 5", "R0 crashes", "VIEW-CHANGE", "view 1"]
+    let subjects = [
+      "keep coming", "every 300 ms", "Checkpoint 5", "R0 crashes", "R0 has crashed", "resends",
+      "R1 and R2 time out", "backups time out", "starts view 1",
+    ]
     #expect(
       lines.count == subjects.count && zip(lines, subjects).allSatisfy { $0.contains($1) },
       "\(lines)")
@@ -104,7 +107,7 @@ import Testing
   @Test func `the header says that the cluster runs, also beside a link fault`() throws {
     var driver = try ScreenDriver("", "delay R0<>R1 500ms")
     driver.pressKeys("space")
-    driver.expect("running x1", "link R0<>R1 +500ms")
+    driver.expect("running x1", "link R0-R1 slow")
   }
 
   @Test(arguments: ["space", "O"]) func `a file without stops is played, and is no lesson`(

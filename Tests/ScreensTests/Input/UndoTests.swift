@@ -8,12 +8,16 @@ import Testing
 
 @Suite struct `The undo key` {
   @Test(arguments: [
-    ("c U", "`crash R0`", []), ("c right right 2 N U", "`crash R0`", []),
-    ("2 c 3 c U", "`crash R3`", ["crash R2"]), ("2 c 3 c U U", "`crash R2`", []),
-    ("2 c 3 c O U", "`crash R2; crash R3`", []), ("c O esc r U", "`restart R0`", ["crash R0"]),
-    ("e U", "`equivocate R0; request bob append x 2`", []), ("a c U", "`crash R0`", ["load 300ms"]),
-    ("c O space space space U", "`crash R0`", []), ("c y U", "`crash R0`", []),
-    ("b l o s e space n e w enter U", "`cut NEW-VIEW *>* v1` and its set-up", []),
+    ("c U", "\"the primary R0 crashes\"", []),
+    ("c right right 2 N U", "\"the primary R0 crashes\"", []),
+    ("2 c 3 c U", "\"R3 crashes\"", ["crash R2"]), ("2 c 3 c U U", "\"R2 crashes\"", []),
+    ("2 c 3 c O U", "\"R2 crashes, and R3 crashes\"", []),
+    ("c O esc r U", "\"R0 restarts\"", ["crash R0"]),
+    ("e U", "\"the primary R0 equivocates\"", []),
+    ("a c U", "\"the primary R0 crashes\"", ["load 300ms"]),
+    ("c O space space space U", "\"the primary R0 crashes\"", []),
+    ("c y U", "\"the primary R0 crashes\"", []),
+    ("b l o s e space n e w enter U", "\"we lose NEW-VIEWs in view 1\" and its set-up", []),
     ("c l l bksp enter U", "`retract 2`", ["crash R0"]),
   ])
   func `it takes back the last command or question at once`(
@@ -32,7 +36,7 @@ import Testing
       driver.runToEnd()
     }
     driver.pressKeys("U")
-    #expect(driver.commands.isEmpty && driver.shows("undid `crash R0`"))
+    #expect(driver.commands.isEmpty && driver.shows("undid \"the primary R0 crashes\""))
   }
 
   @Test func `a repair is undone as a repair, and is not listed as a fault`() throws {
@@ -41,7 +45,7 @@ import Testing
     #expect(driver.shows("delay R1>* 500ms") && !driver.windowWords.contains("delay R1>* 0s"))
     driver.pressKeys("esc U")
     #expect(driver.commands == ["lose R1>R2 50%", "delay R1>* 500ms"])
-    driver.expect("undid `delay R1>* 0s`")
+    driver.expect("undid \"the links work again\"")
   }
 
   @Test(arguments: ["c O esc U", "c l l l U", "2 c 3 c U U", "c l l h h h U"])

@@ -64,6 +64,7 @@ import Testing
     #expect(driver.plainTextOutput("R1 tentative 1 A and not R1 rolled back 1")[0].hasPrefix("yes"))
     #expect(driver.plainTextOutput("R1 tentative 2 or R1 tentative 1 null")[0].hasPrefix("no"))
     driver.command("run until R1 rolled-back 1 A")
+    driver.model.cursor.sequence = SequenceNumber(1)
     for text in [
       screenText(afterTyping: "", driver), screenText(afterTyping: "", driver, 120, 36),
       screenText(afterTyping: "1z", driver),
@@ -253,10 +254,11 @@ import Testing
 
   @Test func `a link that blocks only one message type is labelled with that type`() throws {
     var driver = try ScreenDriver("", "cut COMMIT *>* v0", "rule join-weak off").withCards
-    #expect(driver.text.ranges(of: "COMMITs cut").count == 5, "\(driver.text)")
+    #expect(driver.text.ranges(of: "COMMITs cut").count == 4, "\(driver.text)")
     driver.command("cut R0>R1")
     #expect(
-      driver.shows("COMMITs cut, link cut") && driver.text.ranges(of: "COMMITs cut").count == 3)
+      driver.render(160, 45).text.contains("v0 COMMITs cut, R0 to R1 cut")
+        && driver.text.ranges(of: "COMMITs cut").count == 2)
   }
 
   @Test func `every tab fits an 80x24 screen after replica faults and a reconfiguration`()

@@ -127,7 +127,7 @@ import Testing
     try driver.ask("cbremove fault\n")
     #expect(driver.model.window is FaultListWindow)
     try driver.ask("␛bundo\n")
-    #expect(driver.commands == ["load 300ms"] && driver.shows("undid `crash R0`"))
+    #expect(driver.commands == ["load 300ms"] && driver.shows("undid \"the primary R0 crashes\""))
     try driver.ask("bstart over")
     #expect(driver.press(.enter) == .startOver)
   }

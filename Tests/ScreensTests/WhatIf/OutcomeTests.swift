@@ -285,7 +285,9 @@ import Testing
     var driver = try ScreenDriver("")
     try driver.ask(keys)
     #expect(driver.model.world.configuration != (try ScreenDriver("")).model.world.configuration)
-    #expect(driver.shows("U undo") && driver.press(.character("U")) == .returnToEarlierSession)
+    #expect(
+      ["U undo", "press U to return"].contains(where: driver.text.containsWords)
+        && driver.press(.character("U")) == .returnToEarlierSession)
   }
 
   @Test(arguments: ["b7\nc", "b7\ncO", "b7\nbnext check\n", "btimeout 5s\nO3cO"])

@@ -59,7 +59,7 @@ import Testing
     #expect(try driver.reopened().titles == titles)
     driver.expectPhrases(titles.prefix(2) + ["a quorum is 2", "no-quorum-off"])
     try driver.ask("C:goto no-crash-R0\n")
-    #expect(driver.timeline().hasPrefix(" equivocate R0 step"))
+    #expect(driver.timeline().hasPrefix(" R0 equivocates, step"))
     try driver.ask(":name no-quorum\n")
     #expect(driver.timeline().hasPrefix(" no-quorum step"))
   }
@@ -69,7 +69,7 @@ import Testing
     try driver.ask("    blose new\nO ")
     #expect(driver.titles == ["lose NEW-VIEWs in view 1", "the lesson"])
     driver.dismissNotice()
-    #expect(driver.timeline().hasPrefix(" the lesson step") && driver.model.currentQuestion == nil)
+    #expect(driver.timeline().hasPrefix(" the lesson, step") && driver.model.currentQuestion == nil)
   }
 
   @Test func `in a lesson, the outcome covers the question and not what came before`() throws {
@@ -84,7 +84,7 @@ import Testing
   func `in an exercise, only the student's commands are taken back`(keys: String) throws {
     var driver = try ScreenDriver.demo("demos/exercises/09-choose-a-restart.pbft")
     try driver.ask(keys)
-    driver.expectPhrases(["undid `restart R2`", "1 command left"])
+    driver.expectPhrases(["undid \"R2 restarts\"", "1 command left"])
     try driver.ask("U")
     #expect(driver.model.tabTakesKeys && driver.model.world.faultCount == 2)
     try driver.ask("3rO")

@@ -13,7 +13,7 @@ import Testing
     var driver = try ScreenDriver(
       "", "step 4", "crash R0", "run 1s", "request bob append x b", "run 5s", "goto 4")
     driver.pressKeys("right")
-    driver.expect("Next: crash R0, as you did before. → repeats it, U goes on without it.")
+    driver.expect("Next: the primary R0 crashes, as before. → repeats it, U goes on without it.")
     var driverKeepingCrash = driver
     driverKeepingCrash.pressKeys("right")
     #expect(

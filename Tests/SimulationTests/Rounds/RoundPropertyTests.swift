@@ -31,8 +31,7 @@ import Testing
         judge.checkSentence(sentence)
         judge.checkViewChanges(in: round)
         log.update(from: history)
-        let request = log.followedRequest(
-          at: history.step, (round.sequence, nil), under: run.configuration)
+        let request = log.focus(in: history.world, chosen: round.sequence).request
         guard let diagram = request.flatMap({ log.wholeDiagram(of: $0, in: history.world) }) else {
           continue
         }

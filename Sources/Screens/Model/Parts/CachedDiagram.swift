@@ -8,13 +8,9 @@ struct CachedDiagram: Sendable {
 }
 
 extension DiagramDrawing {
-  /// The diagram of the selected sequence number's request, or else of the followed one.
+  /// The diagram of the request in focus.
   var wholeDiagram: CachedDiagram? {
-    let log: MessageDiagramLog = log
-    let request: RequestName? =
-      scene.cursor.sequence.map { log.request(at: $0, step: history.step) }
-      ?? log.followedRequest(at: history.step, scene.diagramFocus, under: world.configuration)
-    guard let request else { return nil }
+    guard let request = scene.focus.request else { return nil }
     let key: (Int, Int, RequestName) = (history.branches[history.branch].id, history.step, request)
     if let cached = scene.historyCache.diagram, cached.key == key { return cached }
     return CachedDiagram(key: key, diagram: log.wholeDiagram(of: request, in: world))

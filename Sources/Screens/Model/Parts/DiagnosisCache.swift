@@ -65,3 +65,13 @@ extension Scene {
     return diagnosis
   }
 }
+
+extension SharedState {
+  /// During a run, the waiting line is about the request that has waited longest, and no other.
+  var overviewSubject: Diagnosis.Subject {
+    guard playback.direction != nil, let open = history.world.oldestOpenRequest else {
+      return .overview
+    }
+    return .request(open.name)
+  }
+}

@@ -4,7 +4,7 @@ package import Simulation
 /// A kind of data that a visible tab or window needs, and that is found by scanning the
 /// simulation's history.
 enum HistoryLookup: Sendable {
-  case messages, costs, violations, votes, watchedValues
+  case costs, violations, votes, watchedValues
   case expressionValues([WatchExpression])
 }
 
@@ -37,7 +37,7 @@ package struct HistoryLookupCache: Sendable {
   /// Continues to scan the history for the given kind of data.
   ///
   /// One call reads at most `chunkLimit` chunks, each running from one stored snapshot to the next;
-  /// nil means no limit. The `.messages` lookup ignores the limit.
+  /// nil means no limit.
   mutating func continueScan(
     _ lookup: HistoryLookup, in history: History, atMost chunkLimit: Int? = historyChunksPerUpdate
   ) {
@@ -48,7 +48,6 @@ package struct HistoryLookupCache: Sendable {
       return watchHistory.lastVisitedStep(in: history)
     }
     switch lookup {
-    case .messages: messages.update(from: history)
     case .costs:
       guard history.world.supports(.certificates) else { return }
       messageCosts.follow(history, atMost: chunkLimit)

@@ -13,7 +13,7 @@ package struct Playback: Sendable {
   package internal(set) var direction: PlaybackDirection?
   /// Whether a menu has paused the run, which goes on when the menu closes.
   var isSuspended: Bool = false
-  /// The bold line while the run goes forwards.
+  /// The bold line while a run without traffic goes forwards.
   @CopyOnWrite var headline: RunHeadline?
   /// The animation that shows simulated time passing between two events.
   ///

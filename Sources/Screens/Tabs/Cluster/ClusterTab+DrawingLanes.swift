@@ -36,7 +36,7 @@ extension ClusterDrawing {
       // The header may have no room for the sides of a partition, which the cards name.
       let sides: [Span] =
         replacesCards && !scene.network.partitionSides.isEmpty
-        ? [Span(scene.network.faultDescriptions[0] + "   ", .fault)] : []
+        ? [Span(scene.network.partitionLabel + "   ", .fault)] : []
       let caption: [Span] =
         sides
         + drawing.diagramCaption(
@@ -89,12 +89,21 @@ extension ClusterDrawing {
     }
   }
 
+  /// Returns whether the diagram shows an answered request of a client that has sent another since.
+  private func hasMovedOnFromFocus(_ client: Client) -> Bool {
+    guard let name = scene.focus.request, name.client == client.id, !hasAcceptedWrongResult(client)
+    else { return false }
+    return name.timestamp < client.lastTimestamp && client.hasResult(for: name.timestamp)
+  }
+
   private func clientLabel(_ client: Client, width: Int) -> [Span] {
     let name: Span = scene.nameLabel(of: client.id)
     let statuses: [[Span]]
     if let timer = pointedRetryTimer(of: client) {
       let countdown: String = scene.countdown(to: timer.due)
       statuses = ["resends in \(countdown)", "timer \(countdown)", countdown].map { [Span($0)] }
+    } else if hasMovedOnFromFocus(client) {
+      statuses = [[Span("is answered", .success)]]
     } else if world.hasOnlyDigests(at: client) {
       statuses = ["has digests only", "has digests"].map { [Span($0, Style(.notice))] }
     } else if !client.pipelinedRequests.isEmpty {

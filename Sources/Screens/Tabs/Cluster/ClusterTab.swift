@@ -45,7 +45,7 @@ struct ClusterTab: TabDefinition {
 
   /// Returns the kinds of data that this tab needs from a scan of the history.
   func requiredHistoryData(on display: Display) -> [HistoryLookup] {
-    display.isZoomed ? [.costs] : display.isBigMode ? [] : [.messages]
+    display.isZoomed ? [.costs] : []
   }
 
   mutating func handleEscape(_ context: inout ActionContext) -> Bool {
@@ -152,13 +152,13 @@ extension ClusterDrawing {
   }
 
   /// One line per replica, showing the phase that the replica has reached for
-  /// `scene.focusedSequence`.
+  /// `scene.focus.sequenceToInspect`.
   ///
   /// The line for an equivocating primary lists its conflicting proposals instead. The array is
   /// empty before the first proposal.
   private var sequenceProgressLines: [String] {
     guard world.lastSequence > .zero else { return [] }
-    let n: SequenceNumber = scene.focusedSequence
+    let n: SequenceNumber = scene.focus.sequenceToInspect
     return world.machines.map { id in
       let conflictingRequestLabels: [String] = scene.equivocatedRequests(at: n, by: id).map {
         scene.requestLabel($0.digest)

@@ -60,6 +60,4 @@ struct CompareTab: TabDefinition {
   mutating func refresh(_ context: inout ActionContext) {
     if context.cursor.tab == .compare { synchronise(with: context.scene) }
   }
-
-  func requiredHistoryData(on display: Display) -> [HistoryLookup] { [.messages] }
 }

@@ -38,12 +38,7 @@ enum DiagramAction: TabAction {
 extension DiagramDrawing {
   var diagramCatalogue: DiagramIndex { DiagramIndex(log, in: world) }
 
-  var log: MessageDiagramLog {
-    // The cached message log may be out of date, so update a copy of it.
-    var log: MessageDiagramLog = scene.historyCache.messages
-    log.update(from: history)
-    return log
-  }
+  var log: MessageDiagramLog { scene.messageLog }
 
   /// Returns the message diagram for sequence number `n`, in the latest view that used `n`; nil if
   /// no recent message concerns `n`.
@@ -101,11 +96,5 @@ extension DiagramDrawing {
       catalogue.diagram(of: $0, in: world).arrows.contains(where: items.includes)
     }
       ?? items.sequences.first.flatMap { n in catalogue.diagramSubjects.last { $0.sequence == n } }
-  }
-}
-
-extension Scene {
-  var diagramFocus: MessageDiagramLog.Focus {
-    (chosenSequence ?? world.sequenceInViolation, isFocusUnsettled ? focusedSequence : nil)
   }
 }

@@ -71,6 +71,4 @@ struct DiagramTab: TabDefinition {
   mutating func refresh(_ context: inout ActionContext) {
     if context.cursor.tab != .diagram { selectedSubject = nil }
   }
-
-  func requiredHistoryData(on display: Display) -> [HistoryLookup] { [.messages] }
 }

@@ -72,7 +72,7 @@ extension QuorumsTab {
       context.cursor.sequence = nil
       selectedVoteRow = nil
       context.notice = Notice(
-        "following the sequence number in progress, now \(context.world.followedSequence.label)"
+        "following the sequence number in progress, now \(context.scene.messageLog.focus(in: context.world).sequenceToInspect.label)"
       )
     } else {
       context.showError(
@@ -98,7 +98,7 @@ extension QuorumsTab {
   private mutating func changeSequenceNumberInVROrPaxos(
     by distance: Int, _ context: inout ActionContext
   ) {
-    let n = context.scene.focusedSequence.number + distance
+    let n = context.scene.focus.sequenceToInspect.number + distance
     context.cursor.sequence =
       n > context.world.lastSequence.number ? nil : SequenceNumber(max(n, 1))
     if n > context.world.lastSequence.number {

@@ -11,7 +11,7 @@ struct QuorumsDrawing: ClickableDrawing {
   /// The sequence number that the user selected; nil to show a default one.
   let sequence: SequenceNumber?
 
-  var shownSequence: SequenceNumber { sequence ?? scene.focusedSequence }
+  var shownSequence: SequenceNumber { sequence ?? scene.focus.sequenceToInspect }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
     let content = quorumsContent

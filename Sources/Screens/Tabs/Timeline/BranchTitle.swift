@@ -1,4 +1,5 @@
 internal import Cells
+internal import Explanations
 internal import Language
 internal import Simulation
 
@@ -6,7 +7,7 @@ extension SharedState {
   /// Returns what the screen calls a branch: a chosen name, its last question, or "the lesson".
   ///
   /// The result is nil if the branch has only the name that the program made up for it.
-  func words(forBranch index: Int) -> String? {
+  func words(forBranch index: Int, isBrief: Bool = false) -> String? {
     let branch: Branch = history.branches[index]
     guard branch.hasDefaultName else { return branch.name }
     func lastStop(on index: Int?) -> Int? {
@@ -19,7 +20,8 @@ extension SharedState {
     // While an answer plays, the branch stands for that question and not for a later one.
     let playedStep: Int? = index == history.branch ? presentation.answer?.stops[0].step : nil
     let question: String? = asked.last { $0.followUpStart < max(playedStep ?? .max, 1) }.map {
-      history.words(of: $0, addedOn: index).escapingControlCharacters
+      let parts = history.parts(of: $0, addedOn: index)
+      return (isBrief ? parts.shortLabel : parts.text).escapingControlCharacters
     }
     if let question, !question.isEmpty { return question }
     // A lesson that makes branches of its own refers to them by name.
@@ -41,10 +43,11 @@ extension SharedState {
     showsBranchNames ? title(ofBranch: index) : words(forBranch: index) ?? "branch \(index + 1)"
   }
 
-  /// Returns a branch as a sentence names it, such as `branch 2` or `branch "crash R0"`.
+  /// Returns a branch as a sentence names it, such as `branch 2` or `branch "R0 crashed"`.
   func reference(toBranch index: Int) -> String {
     if showsBranchNames { return "branch " + nameAndTitle(ofBranch: index) }
-    return "branch " + (words(forBranch: index).map { "\"\($0)\"" } ?? "\(index + 1)")
+    return "branch "
+      + (words(forBranch: index, isBrief: true).map { "\"\($0)\"" } ?? "\(index + 1)")
   }
 
   /// Returns a branch's name, followed by its title if that says more.

@@ -92,10 +92,6 @@ struct ViewChangeTab: TabDefinition {
     ViewChangeDrawing(scene: scene, tab: self).parts(bodyLayout.tabArea)
   }
 
-  func requiredHistoryData(on display: Display) -> [HistoryLookup] {
-    display.isLarge ? [.messages] : []
-  }
-
   mutating func refresh(_ context: inout ActionContext) {
     otherChoice = nil
     guard context.scene.tab == .viewChange else { return }

@@ -63,7 +63,7 @@ import Testing
     driver.pressKeys("3 c n n n n n n n n n n n n")
     driver.command("run 10s")
     driver.pressKeys("r right")
-    driver.expect("Waiting for R3 to fetch the state at seq 10")
+    driver.expect("Waiting for R3 to fetch the state of checkpoint 10")
   }
 
   @Test func `the event description reports that a lost NEW-VIEW is resent`()

@@ -30,7 +30,7 @@ import Testing
   @Test func `the user can select a link, and then delay, cut or heal it`() throws {
     var driver = try ScreenDriver("")
     driver.type("N//\\d")
-    #expect(driver.shows("delay R0<>R1 500ms") && driver.shows("slow +500ms"))
+    #expect(driver.shows("link R0-R1 slow") && driver.shows("slow +500ms"))
     let cell = try #require(
       driver.network.layout.links.first { $0.pair.first == .replica(ReplicaID(2)) }
     ).segment.cell(at: 0.5)

@@ -134,9 +134,7 @@ import Testing
     for columns in 60...160 {
       let header = driver.render(columns, 24).text.split(separator: "\n")[0]
       #expect(header.contains("2 RULES OFF"), "at \(columns): \(header)")
-      let expectedFaultText: String =
-        columns < 66 ? " 2/1 no guarantee " : "faulty 2/1: no guarantee"
-      #expect(header.contains(expectedFaultText), "at \(columns): \(header)")
+      #expect(header.contains(#/2/1:? no guarantee/#), "at \(columns): \(header)")
     }
     #expect(driver.render(120, 24).text.contains("VIOLATED") == false)
   }
