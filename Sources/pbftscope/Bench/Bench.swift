@@ -55,6 +55,8 @@ struct Bench: ParsableCommand {
     try measureStartUp("start-up", key: "c", until: "CRASHED")
     try measureStartUp("start-up-demos", key: "S", until: "Lesson")
     try measureOutcomes("outcome")
+    try measureOutcomeAfterTraffic("outcome-after-traffic")
+    try measureMenuOutcomes("outcome-menu")
     try measureCPUUse("idle-cpu")
     try measureStallDiagnostics("progress")
     try measureJournal("journal")
