@@ -28,6 +28,11 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
     }
   }
 
+  /// Whether `compat=` restores any behaviour of the release; a fix for starved runs is not undone.
+  package var hasEmulatedBehaviour: Bool {
+    EarlierBehaviour.allCases.contains { self <= $0.lastAffectedRelease }
+  }
+
   /// The release's Git commit hash.
   ///
   /// It identifies the release in traces and state hashes, and is also a valid value for the

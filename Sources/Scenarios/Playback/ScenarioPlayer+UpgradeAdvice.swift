@@ -21,9 +21,8 @@ extension ScenarioPlayer {
         .withReconnectRuleDisabled ?? uneditedScenario)
         .withCompatibilityMode(for: .first),
     ]
-    // A release with the current engine would fail in the same way.
     let laterReleases: [Release] = Release.allCases.filter {
-      $0 > .first && $0.engineRevision != engineRevision
+      $0 > .first && $0.hasEmulatedBehaviour
     }
     let edits: [EditedScenario?] =
       laterReleases.reversed().map(uneditedScenario.withCompatibilityMode)

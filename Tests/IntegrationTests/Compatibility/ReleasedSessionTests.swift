@@ -90,6 +90,13 @@ import Testing
     #expect(try read(name).history.world.rulesOff.contains(.reconnect) == isOff)
   }
 
+  @Test func `a session of a starved run differs, and is not given an emulation`() throws {
+    let session = try read("9f4c38ae/corrected/rotate-lone-replica")
+    #expect(session.history.world.settings.emulatedRelease == nil)
+    #expect(session.report.lines.contains { $0.contains("starting at step 702") })
+    #expect(session.history.note(at: 484) == "R3 comes back")
+  }
+
   @Test func `opening an old session always warns if its replay differs from the saved run`()
     throws
   {

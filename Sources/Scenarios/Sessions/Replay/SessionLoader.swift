@@ -168,9 +168,8 @@ struct SessionLoader: Sendable {
       case .second: session.header.formatVersion == 1
       default:
         // A file can have several headers. If the first has format 1 and the last does not,
-        // the release may have appended to an older autosave file. A release with the current engine
-        // needs no emulation.
-        settings.emulatedRelease == nil && $0.engineRevision != engineRevision
+        // the release may have appended to an older autosave file.
+        settings.emulatedRelease == nil && $0.hasEmulatedBehaviour
           && (session.header.recordedEngineRevision == $0.engineRevision
             || session.header.formatVersion == 1 && session.lastHeader.formatVersion > 1)
       }
