@@ -39,7 +39,7 @@ extension ProgramInTerminal {
       #expect(timelineScreen.contains("main") && timelineScreen.contains("crash-R1"))
       try runningProgram.type("v")
       let comparisonScreen = try await runningProgram.waitUntilScreenMatches()
-      #expect(comparisonScreen.contains("crash R1 and main, which split after step \(forkStep)"))
+      #expect(comparisonScreen.contains("R1 crashed and main, which split after step \(forkStep)"))
       #expect(comparisonScreen.contains("≠"))
       try runningProgram.type("vC")
       for _ in 0..<3 { try runningProgram.type("h") }

@@ -75,7 +75,7 @@ extension EventFormatter {
     case .crash: return ["\(name) crashes"]
     case .restart: return ["\(name) restarts"]
     case .fault(.restartEmpty): return ["\(name) restarts with an empty disk", "\(name) restarts"]
-    case .fault(let command): return [command.text]
+    case .fault(let command): return [clause(for: command), command.shortLabel]
     case .timerFired(_, let timer):
       return [
         "\(name) \(timer.keyword) timer expires", "\(name) \(timer.keyword) timer", "\(name) timer",

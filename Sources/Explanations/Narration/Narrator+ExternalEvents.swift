@@ -61,7 +61,7 @@ extension Narrator {
     case .fault(.holdLink(let links)): return ["new \(describeTraffic(links)) will be held back"]
     case .fault(.cut(let links)): return ["new \(describeTraffic(links)) will be lost"]
     case .fault(.delay(let links, let delay)):
-      return ["new \(describeTraffic(links)) will take \(delay.text) longer"]
+      return ["new \(describeTraffic(links)) will take \(delay.exactText) longer"]
     case .fault(.partition(let sides)):
       return [FaultFormatter(formatter: formatter).clause(.partition(sides)), "the network splits"]
     case .fault(.misbehave(let id, let fault)):

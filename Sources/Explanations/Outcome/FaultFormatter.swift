@@ -227,7 +227,7 @@ struct FaultFormatter {
 
 extension Duration {
   /// The length in seconds from one second on, such as "2.5 s", and otherwise as in "500 ms".
-  fileprivate var exactText: String {
+  var exactText: String {
     guard self > .seconds(1), !microseconds.isMultiple(of: 1_000_000) else {
       return textInLargestUnit
     }

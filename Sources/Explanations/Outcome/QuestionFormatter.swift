@@ -6,12 +6,17 @@ package import Simulation
 private struct QuestionFormatter {
   private static let maxClauseCount: Int = 3
 
-  private let world: World
-  private let descriptions: [Command: Command]
+  private let formatter: EventFormatter
+  private var primary: ReplicaID?
+  private var descriptions: [Command: Command] = [:]
+
+  /// Without the cluster's state, no replica is called the primary, and no numbered message is described.
+  init(_ formatter: EventFormatter) { self.formatter = formatter }
 
   /// `world` is the cluster before the question; `descriptions` replaces commands that number a message.
   init(in world: World, descriptions: [Command: Command]) {
-    self.world = world
+    formatter = world.formatter
+    primary = world.currentPrimary
     self.descriptions = descriptions
   }
 
@@ -29,7 +34,7 @@ private struct QuestionFormatter {
         deliveries.append(command)
       } else if command.role != .neither || command.isWorkload {
         // After the first fault, another replica may be the primary.
-        clauses.append(clause(for: command, primary: clauses.isEmpty ? world.currentPrimary : nil))
+        clauses.append(clause(for: command, primary: clauses.isEmpty ? primary : nil))
       }
     }
     if !deliveries.isEmpty { clauses.append(Self.clause(forDeliveries: deliveries)) }
@@ -65,11 +70,11 @@ private struct QuestionFormatter {
     return "\(recipient) first gets the \(messages) of \(senders.names)"
   }
 
-  private func clause(for command: Command, primary: ReplicaID?) -> String {
+  func clause(for command: Command, primary: ReplicaID?) -> String {
     func name(_ id: ReplicaID) -> String {
-      id == primary ? "the \(world.formatter.terms.primary) \(id)" : "\(id)"
+      id == primary ? "the \(formatter.terms.primary) \(id)" : "\(id)"
     }
-    let faults: FaultFormatter = FaultFormatter(formatter: world.formatter)
+    let faults: FaultFormatter = FaultFormatter(formatter: formatter)
     return switch command {
     case .step, .run, .runUntil: "time passes"
     case .ifAny(let inner), .among(_, let inner): clause(for: inner, primary: primary)
@@ -81,7 +86,7 @@ private struct QuestionFormatter {
     case .corruptState(let id): "the state of \(name(id)) is corrupted"
     case .silence(let id): "\(name(id)) sends nothing"
     case .equivocate(let id, _): "\(name(id)) equivocates"
-    case .misbehave(let id, let fault): "\(name(id)) \(fault.kind.title(under: world.settings))"
+    case .misbehave(let id, let fault): "\(name(id)) \(fault.kind.title(under: formatter.settings))"
     case .twin(let id, _): "\(name(id)) runs as two copies"
     case .forge: "a message is forged"
     case .honest(let id): "\(id) follows the protocol again"
@@ -102,7 +107,7 @@ private struct QuestionFormatter {
     case .alter: messages(of: command) + " is altered"
     case .heal, .delay(_, .seconds(0)), .jitter(_, .seconds(0)), .lose(_, 0), .duplicateLink(_, 0):
       "the links work again"
-    case .delay(_, let time): faults.clause(command) + " by " + time.textInLargestUnit
+    case .delay(_, let time): faults.clause(command) + " by " + time.exactText
     case .jitter: faults.clause(command) + " at random"
     case .holdLink, .cut, .lose, .duplicateLink, .partition: faults.clause(command)
     case .misbehaveClient: "client " + faults.clause(command)
@@ -115,6 +120,19 @@ private struct QuestionFormatter {
     let sender: String = pattern.from.map { " from \($0)" } ?? ""
     let recipient: String = pattern.to.map { " to \($0)" } ?? ""
     return "\(quantity) \(pattern.filter.kind?.rawValue ?? "message")\(sender)\(recipient)"
+  }
+}
+
+extension EventFormatter {
+  /// Says what a command does, as in "R0 crashes", in words that hold in any state of the cluster.
+  package func clause(for command: Command) -> String {
+    QuestionFormatter(self).clause(for: command, primary: nil)
+  }
+
+  /// Lists all parts of a question, with each command in words.
+  package func words(for parts: [QuestionPart]) -> String {
+    parts.map { $0.command.map(clause(for:)) ?? $0.text }.uniqued()
+      .joined(separator: QuestionPart.separator)
   }
 }
 

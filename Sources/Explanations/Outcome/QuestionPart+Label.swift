@@ -1,5 +1,5 @@
 internal import PBFT
-internal import Simulation
+package import Simulation
 
 extension [QuestionPart] {
   /// A few words for the time bar, such as "R0 slow", "R0 restarted" or "3 faults".
@@ -13,13 +13,17 @@ extension [QuestionPart] {
       faults.removeAll { $0.command.map(command.ends) ?? false }
     }
     let shown = faults.isEmpty ? Array(suffix(1)) : faults
-    guard shown.allSatisfy({ $0.command != nil }) else {
-      return shown.map { $0.command?.shortLabel ?? $0.text }.uniqued().joined(separator: ", ")
-    }
+    guard shown.allSatisfy({ $0.command != nil }) else { return shown.listOfLabels }
     let commands = shown.compactMap(\.command)
     guard commands.count > 1 else { return commands.first?.shortLabel ?? "" }
     return commands.allSatisfy { $0.messageAction != nil }
       ? "messages moved by hand" : "\(commands.count) faults"
+  }
+
+  /// A few words for each fault, repair and line of the menu, such as "R0 crashed, R0 restarted".
+  package var listOfLabels: String {
+    map { $0.command?.shortLabel ?? $0.text }.filter { !$0.isEmpty }.uniqued().joined(
+      separator: ", ")
   }
 }
 
@@ -30,7 +34,8 @@ extension Command {
       || role == .repair && linkPattern != nil && linkPattern == fault.linkPattern
   }
 
-  fileprivate var shortLabel: String {
+  /// A few words such as "R0 slow"; empty unless the command is a fault or a repair.
+  package var shortLabel: String {
     switch self {
     case .ifAny(let inner), .among(_, let inner): inner.shortLabel
     case .step, .run, .runUntil, .request, .load: ""
@@ -64,7 +69,8 @@ extension Command {
       "links healed"
     case .delay(let links, _), .jitter(let links, _):
       links.soleNode.map { "\($0) slow" } ?? links.shortLabel("slow")
-    case .cut(let links), .lose(let links, _): links.shortLabel("lost")
+    case .cut(let links): links.shortLabel("cut")
+    case .lose(let links, _): links.shortLabel("lost")
     case .duplicateLink(let links, _): links.shortLabel("duplicated")
     }
   }
@@ -75,6 +81,9 @@ extension LinkPattern {
   fileprivate var soleNode: Principal? { to == nil && filter == .everything ? from : nil }
 
   fileprivate func shortLabel(_ fate: String) -> String {
-    "\(filter.kind?.pluralName ?? "messages") \(fate)"
+    guard let from, let to, filter == .everything else {
+      return "\(filter.kind?.pluralName ?? "messages") \(fate)"
+    }
+    return bothWays ? "link \(from)-\(to) \(fate)" : "\(from) to \(to) \(fate)"
   }
 }

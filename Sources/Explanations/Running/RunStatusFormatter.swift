@@ -59,10 +59,15 @@ package final class RunStatusFormatter {
   }
 
   private func dated(_ clauses: [String], _ event: MajorEvent) -> [String] {
-    guard status.overdueRequest == nil, world.now > event.time + Self.maxAgeWithoutTime else {
-      return clauses
-    }
+    guard status.overdueRequest == nil, isOutdated(event) else { return clauses }
     return clauses.map { "at \(formatter.secondsText(event.time)): \($0)" }
+  }
+
+  /// Returns whether an event is old, or is a checkpoint whose watermarks have moved on at some replica.
+  private func isOutdated(_ event: MajorEvent) -> Bool {
+    if world.now > event.time + Self.maxAgeWithoutTime { return true }
+    guard case .stableCheckpoint(_, _, let watermarks) = event.kind else { return false }
+    return world.pbftReplicas.contains { $0.lowWatermark > watermarks.lowerBound }
   }
 
   private var causeClauses: [String] {
@@ -86,7 +91,7 @@ package final class RunStatusFormatter {
     _ event: MajorEvent, discarding discarded: ClosedRange<SequenceNumber>? = nil
   ) -> [String] {
     switch event.kind {
-    case .command(let events): return Narrator(world).clauses(events)
+    case .command(let events): return clauses(forCommandIn: events)
     case .viewRequest(let id, let view, _): return ["\(id) asks for \(formatter.label(view))"]
     case .viewEntry(let id, let view):
       return ["\(id) starts \(formatter.label(view)) as the new \(formatter.terms.primary)"]
@@ -115,6 +120,14 @@ package final class RunStatusFormatter {
         "\(stable), and \(move)", stable,
       ]
     }
+  }
+
+  /// A fault is given in the present tense, because the line stays while the fault acts.
+  private func clauses(forCommandIn events: [TraceEvent]) -> [String] {
+    for case .fault(let command) in events.lazy.map(\.kind) where command.isFault {
+      return [formatter.clause(for: command)]
+    }
+    return Narrator(world).clauses(events)
   }
 
   /// A replica that is merely last does so in a moment, but one that lags does not.
@@ -155,6 +168,9 @@ package final class RunStatusFormatter {
   private var detailsOfStall: [String] {
     var stage = stageClauses[0]
     if case .beforeResend(let id) = status.stage { stage = clause(waiting: id) }
+    if case .viewChange(let change) = status.stage, let votes = clause(aboutPrimaryOf: change) {
+      stage += ". " + votes
+    }
     if reproposalCount > 0 {
       stage += ", and re-proposes \(pluralised(reproposalCount, "sequence number"))"
     }

@@ -59,7 +59,7 @@ extension Model {
     case .setUp(let setUp):
       let more = setUp.commands.count > 1 ? "; and \(setUp.commands.count - 1) more" : ""
       return notice(naming: setUp.name?.text ?? setUp.commands[0].text + more, started)
-    case .opening(_, let announcement): return Notice(announcement)
+    case .opening(_, let announcement): return Notice(announcement, .lasting)
     case .chosen, .typed, .question: return notice(naming: started.input.commands.summary, started)
     }
   }

@@ -75,7 +75,7 @@ extension Model {
       return try closePromptAndPerform(isBigMode ? .enterBigMode : .leaveBigMode)
     case .lesson(.storedValues(let isOn)):
       display.wantsValues = isOn
-      showNotice("each replica's stored values are \(isOn ? "shown" : "hidden")")
+      showEcho("each replica's stored values are \(isOn ? "shown" : "hidden")")
     case .lesson(let line):
       throw InputRefusal.line("\(line.text.prefix { $0 != " " }) can only be used in a lesson file")
     }
@@ -121,7 +121,7 @@ extension Model {
     case .setOption(.mouse, let isOn):
       if isOn != preferences.capturesMouse { return try closePromptAndPerform(.toggleMouse) }
     }
-    showNotice(command.text)
+    showEcho(command.text)
     return .none
   }
 
@@ -133,7 +133,7 @@ extension Model {
     case .play: return try closePromptAndPerform(.runOrPause)
     case .pause:
       isRunning = false
-      showNotice("paused")
+      showEcho("paused")
     case .whereAmI:
       // While a question is unanswered, hide the last two lines. They name the next event and what
       // the cluster is waiting for, which could reveal the answer.

@@ -78,7 +78,7 @@ extension Model {
     case .setUp(let setUp):
       question.isTakenBackWhole = true
       history.store(question)
-      if setUp.isChoice { actionName = setUp.words }
+      if setUp.isChoice { actionName = setUp.words.map { "\"\($0)\"" } }
     case .opening:
       // It is no action within this session: undo returns to the earlier one.
       return history.store(opening: question)

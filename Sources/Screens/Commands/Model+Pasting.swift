@@ -53,7 +53,9 @@ extension Model {
         workQueue.pastedLines = nil
         let lastResult = notice.map { " (last result: \($0.text))" } ?? ""
         if isPromptOpen { returnToTab() }
-        notice = Notice("ran \(pluralised(lines.totalLineCount, lines.noun))\(lastResult)")
+        notice = Notice(
+          "ran \(pluralised(lines.totalLineCount, lines.noun))\(lastResult)",
+          notice?.kind == .lasting ? .lasting : .echo)
         return .none
       }
       lines.submittedLineCount += 1
@@ -93,8 +95,8 @@ extension Model {
     workQueue.pastedLines = nil
     if !lines.remainingLines.isEmpty {
       notice = Notice(
-        "\(notice?.text ?? "stopped") (skipped \(lines.remainingLines.count) of \(lines.totalLineCount) \(lines.noun)s)"
-      )
+        "\(notice?.text ?? "stopped") (skipped \(lines.remainingLines.count) of \(lines.totalLineCount) \(lines.noun)s)",
+        .lasting)
     }
   }
 }

@@ -97,7 +97,7 @@ extension Model {
       throw isPromptOpen
         ? .line("\(reading): \(error.reason)") : InputRefusal(error.reason.introduced(by: reading))
     }
-    notice = notice ?? Notice(advice ?? reading)
+    notice = notice ?? advice.map { Notice($0, .lasting) } ?? Notice(reading)
     notice?.introduce(by: reading)
     return effect
   }

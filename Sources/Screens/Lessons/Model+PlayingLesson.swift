@@ -153,7 +153,7 @@ extension Model {
       lesson?.awaitsOutcome = false
       return try beginOutcome()
     }
-    defer { notice = notice ?? segment.warnings.first.map { Notice($0.description) } }
+    defer { notice = notice ?? segment.warnings.first.map { Notice($0.description, .lasting) } }
     let reachedStep = history.step
     if segment.isAnimated {
       if reachedStep > segment.start.step,

@@ -23,10 +23,16 @@ extension Model {
     notice = Notice(error: reason)
   }
 
-  /// Shows a notice, such as the result of a file operation.
+  /// Shows a notice, such as the result of a file operation, until the next key.
   package mutating func showNotice(_ text: String) {
     returnToTab()
-    notice = Notice(text)
+    notice = Notice(text, .lasting)
+  }
+
+  /// Confirms a key or a command, until the next key or until a run takes the line back.
+  mutating func showEcho(_ text: String) {
+    returnToTab()
+    notice = Notice(text, .echo)
   }
 
   /// Counts the wall time for which a run has shown the notice, and removes an echo whose time is up.

@@ -115,7 +115,9 @@ extension Model {
       nextStep > step
       ? notes.last { step..<nextStep ~= $0.step }
       : notes.first { (nextStep + 1)..<(step + 1) ~= $0.step }
-    if let noteToShow { notice = Notice("step \(noteToShow.step): \"\(noteToShow.text)\"") }
+    if let noteToShow {
+      notice = Notice("step \(noteToShow.step): \"\(noteToShow.text)\"", .lasting)
+    }
   }
 
   private mutating func tickBackwards() {

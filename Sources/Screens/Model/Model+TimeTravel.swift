@@ -30,7 +30,7 @@ extension Model {
     }
     if case .note(let text) = command { listNote(text, replacing: work.start.note) }
     if case .note(let text) = command, let note = work.start.note, !text.isEmpty {
-      notice = Notice("replaced the note \"\(note)\"")
+      notice = Notice("replaced the note \"\(note)\"", .lasting)
     } else if let text = confirmation(command) {
       notice = Notice(text)
     }

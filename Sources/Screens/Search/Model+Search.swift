@@ -58,9 +58,11 @@ extension Model {
     _ report: SearchCommandRunner.Report, of command: SearchCommand, on newHistory: History?
   ) {
     if newHistory != nil { playback.hasOwnWork = true }
-    if newHistory != nil, actionLog.activity != .undo { noteUserAction(named: command.text) }
-    if let newHistory, let forkStep = report.forkStep {
-      return show(retraction: report.summary, after: forkStep, on: newHistory)
+    if newHistory != nil, actionLog.activity != .undo {
+      noteUserAction(named: actionName(of: command, report))
+    }
+    if let newHistory, let retraction = report.retraction {
+      return show(retraction, on: newHistory)
     }
     var lines: [String] = report.lines
     let protocolSuffix: String = comparesProtocols ? " (in \(world.protocolName) only)" : ""
@@ -86,9 +88,19 @@ extension Model {
     }
   }
 
+  /// Returns what the notice of an undo will call the command.
+  private func actionName(of command: SearchCommand, _ report: SearchCommandRunner.Report) -> String
+  {
+    guard let retraction = report.retraction, !display.isPlainMode else {
+      return "`\(command.text)`"
+    }
+    return "the removal of \(quotedDescription(of: retraction.omittedCommands))"
+  }
+
   /// Shows the result of `retract`: a new history branch that replays the run with one command left
   /// out.
-  private mutating func show(retraction summary: String, after fork: Int, on newHistory: History) {
+  private mutating func show(_ retraction: SearchCommandRunner.Retraction, on newHistory: History) {
+    let fork = retraction.forkStep
     let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (
       world.now, history.step == history.end, history.step <= fork
     )
@@ -98,8 +110,14 @@ extension Model {
     if !isAtEnd {
       history.seek(max(isBeforeFork ? 0 : history.latestStep(notAfter: now), fork + 1))
     }
-    let place: String =
-      "; now on \(reference(toBranch: history.branch)) (\(otherBranchesHint))"
-    notice = Notice(summary + (actionLog.activity == .undo ? "" : place))
+    var clauses = ["took back \(quotedDescription(of: retraction.omittedCommands))"]
+    let hasSkipped = !retraction.skippedCommands.isEmpty
+    if hasSkipped {
+      clauses.append("no longer applicable: \(description(of: retraction.skippedCommands))")
+    }
+    if actionLog.activity != .undo {
+      clauses.append("now on \(reference(toBranch: history.branch)) (\(otherBranchesHint))")
+    }
+    notice = Notice(clauses.joined(separator: "; "), hasSkipped ? .lasting : .echo)
   }
 }

@@ -32,9 +32,16 @@ struct SearchCommandRunner: Sendable {
     var describesAttack: Bool = false
     var offer: SearchResultWindow.Offer?
     var overlap: QuorumOverlap?
-    /// For `retract`, the step at which the new history branch forks: just before the retracted
-    /// command.
-    var forkStep: Int?
+    var retraction: Retraction?
+  }
+
+  /// What `retract` has left out of its new branch.
+  struct Retraction: Sendable {
+    let omittedCommands: [Command]
+    /// The later commands that no longer apply.
+    let skippedCommands: [Command]
+    /// The step just before the first omitted command.
+    let forkStep: Int
   }
 
   typealias Ending = (report: Report, history: History?)
@@ -139,17 +146,15 @@ struct SearchCommandRunner: Sendable {
     let isOver: Bool = replay.continueReplay(for: Self.replayStepsPerCall)
     stage = .replayingWithoutCommand(replay)
     guard isOver else { return }
-    let skippedCommandsText: String =
-      replay.skippedCommands.isEmpty
-      ? "" : "; no longer applicable: \(replay.skippedCommands.summary)"
+    let retraction = Retraction(
+      omittedCommands: replay.omittedCommands, skippedCommands: replay.skippedCommands,
+      forkStep: replay.forkStep)
     stage = .buildingBranch(
       BranchBuilder(
         replay.commands, named: .without(replay.omittedCommands[0]),
         from: replay.forkStep,
         of: history),
-      Report(
-        summary: "took back `\(replay.omittedCommands.summary)`" + skippedCommandsText,
-        forkStep: replay.forkStep))
+      Report(summary: "replayed the run without the command", retraction: retraction))
   }
 
   private mutating func advance(_ builder: inout BranchBuilder, for report: Report)
@@ -183,8 +188,7 @@ struct SearchCommandRunner: Sendable {
       "recording the branch: step \(recorder.step.withThousandsSeparators)"
     case .minimisingFaults(let faultSearch):
       "replaying the branch with fewer faults: \(pluralised(faultSearch.replayCount, "replay")) so far"
-    case .replayingWithoutCommand(let replay):
-      "replaying the branch without `\(replay.omittedCommands.summary)`"
+    case .replayingWithoutCommand: "replaying the branch without the command"
     case .buildingBranch(let builder, _):
       "recording the branch: step \(builder.history.step.withThousandsSeparators)"
     }

@@ -27,7 +27,7 @@ extension Model {
   private func actions(on id: ReplicaID) -> [OfferedAction] {
     let restart: OfferedAction = OfferedAction(
       action: .restart, title: "Restart", commands: [.restart(id)],
-      explanation: "\(id) reloads its disk and catches up from the other replicas",
+      explanation: "\(id) reloads its disk and asks the others for what it has missed",
       isSharedRepair: true)
     var actions: [OfferedAction] = [
       OfferedAction(action: .explainProgress, title: "Explain what it waits for"),

@@ -112,7 +112,7 @@ extension Model {
       throw InputRefusal(error)
     }
     guard !plan.commands.isEmpty else {
-      return showNotice(
+      return showEcho(
         "\(id?.description ?? "every replica") has already \(phase.name) \(n.label)")
     }
     let setUp = LogSetUp(

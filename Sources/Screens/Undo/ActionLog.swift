@@ -35,7 +35,7 @@ struct UndoableState: Sendable {
 struct ActionLog: Sendable {
   /// What the input that is being handled has done so far.
   enum Activity: Equatable, Sendable {
-    /// The name is that of a command which builds a branch, such as `retract`.
+    /// An action that builds a branch, such as `retract`, has a name for the notice of its undo.
     case action(name: String?)
     case automaticRequest, undo
   }

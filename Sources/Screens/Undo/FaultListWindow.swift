@@ -7,8 +7,13 @@ internal import Search
 /// It lists the faults of the current history branch, newest first. Typing filters the list and
 /// ranks the matches.
 struct FaultListWindow: ListWindow {
-  let faults: [InjectedFault]
-  /// The index of the selected fault in `matchingFaults`.
+  struct Item: Sendable {
+    let fault: InjectedFault
+    let words: String
+  }
+
+  let items: [Item]
+  /// The index of the selected fault in `matchingItems`.
   var selectedItemIndex: Int = 0
   var filter: SearchFilter = SearchFilter()
   /// Whether the user has typed.
@@ -19,8 +24,11 @@ struct FaultListWindow: ListWindow {
   /// The search text that the user has typed; never nil, because this window is always searchable.
   var search: SearchFilter? { filter }
 
-  private var matchingFaults: [InjectedFault] {
-    filter.rankedMatches(faults, name: \.commands.summary) { "step \($0.step)" }
+  /// A fault is found by its words, and also by its commands.
+  private var matchingItems: [Item] {
+    filter.rankedMatches(items, name: \.words) {
+      "step \($0.fault.step) \($0.fault.commands.summary)"
+    }
   }
 
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
@@ -30,7 +38,7 @@ struct FaultListWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    if moveSelection(key, among: matchingFaults.count, &context) { return true }
+    if moveSelection(key, among: matchingItems.count, &context) { return true }
     guard key == .enter || key == .backspace else { return false }
     if key == .backspace, hasSearched {
       context.showError("the search is empty")
@@ -41,8 +49,9 @@ struct FaultListWindow: ListWindow {
   }
 
   func chooseSelectedItem(_ context: inout ActionContext) {
-    if matchingFaults.indices.contains(selectedItemIndex) {
-      context.request(.search(.replayWithoutCommand(step: matchingFaults[selectedItemIndex].step)))
+    if matchingItems.indices.contains(selectedItemIndex) {
+      context.request(
+        .search(.replayWithoutCommand(step: matchingItems[selectedItemIndex].fault.step)))
     } else {
       context.showError("nothing matches the search")
     }
@@ -51,15 +60,16 @@ struct FaultListWindow: ListWindow {
   /// Returns the window's contents: the list of faults, and the command that removes the selected
   /// one.
   func listContent(in scene: Scene) -> ListContent {
-    let matchingFaults: [InjectedFault] = matchingFaults
-    let width: Int = "step \(faults[0].step)  ".columns
+    let matchingItems: [Item] = matchingItems
+    let width: Int = "step \(items[0].fault.step)  ".columns
     let detail: [[Span]] =
-      matchingFaults.indices.contains(selectedItemIndex)
+      matchingItems.indices.contains(selectedItemIndex)
       ? [
         [
           Span(": ", .label),
           Span(
-            SearchCommand.replayWithoutCommand(step: matchingFaults[selectedItemIndex].step).text,
+            SearchCommand.replayWithoutCommand(step: matchingItems[selectedItemIndex].fault.step)
+              .text,
             Style(.key)),
         ],
         [
@@ -70,11 +80,11 @@ struct FaultListWindow: ListWindow {
       ] : [[Span(filter.noMatchMessage)]]
     return ListContent(
       title: filter.title("Remove a fault", placeholder: "", scene.glyphs),
-      lines: matchingFaults.enumerated().map {
+      lines: matchingItems.enumerated().map {
         ListContent.Line(
           spans: [
-            Span("step \($1.step)".leftAligned(width), .label),
-            Span($1.commands.summary, Style(.key)),
+            Span("step \($1.fault.step)".leftAligned(width), .label),
+            Span($1.words),
           ],
           itemIndex: $0)
       }, selectedIndex: selectedItemIndex, detail: detail,

@@ -1,5 +1,6 @@
 internal import Explanations
 internal import Language
+internal import Search
 internal import Simulation
 
 /// Undoes the user's last command or question, and redoes it.
@@ -43,7 +44,7 @@ extension Model {
       history.lastCommonStep(branch, history.branch) <= start, branch != history.branch
     {
       var name: String = self.name(ofCommandsAfter: start, upTo: end)
-      if case .action(let command?) = entry.activity { name = "`\(command)`" }
+      if case .action(let ownName?) = entry.activity { name = ownName }
       history.go(to: branch, step: earlier.step)
       notice = Notice("undid \(name)")
     } else {
@@ -124,7 +125,7 @@ extension Model {
       ActionLog.Undo(
         position: history.position, undoneState: undone,
         newBranchName: isOnNewBranch ? history.branches[history.branch].name : nil))
-    notice = notice.map { Notice("\($0.text); \(hint(.redo))") }
+    notice = notice.map { Notice("\($0.text); \(hint(.redo))", $0.kind) }
   }
 
   /// Whether `redo` would return to the session that the user has just left.
@@ -157,7 +158,10 @@ extension Model {
     guard !display.isPlainMode else {
       throw InputRefusal("`faults` lists them, and `retract` removes one")
     }
-    window = FaultListWindow(faults: faultsToTakeBack.reversed())
+    let items = faultsToTakeBack.reversed().map {
+      FaultListWindow.Item(fault: $0, words: description(of: $0.commands))
+    }
+    window = FaultListWindow(items: items)
     suspendRun()
   }
 }

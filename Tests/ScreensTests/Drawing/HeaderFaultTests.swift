@@ -37,15 +37,15 @@ import Testing
     (["cut COMMIT *>* v0", "hold every PREPARE *>* v1"], "v0 COMMITs cut, v1 PREPAREs held"),
     (["delay R0>* 1s", "delay R1>* 1s"], "R0 R1 slow"),
     (["cut R0>R1", "cut R0>R2", "cut R1>R3"], "some links cut"),
-    (["cut R0>R1", "delay R2>* 1s", "hold R3>R1"], "link cut +2 more"),
+    (["cut R0>R1", "delay R2>* 1s", "hold R3>R1"], "R0 to R1 cut, R3 to R1 held, R2 slow"),
+    (["cut R0>R1", "delay R2>* 1s", "hold R3>R1", "lose COMMIT *>R2 50%"], "4 link faults"),
   ])
   func `the header summarises link faults in a phrase such as 'COMMITs to R3 lost'`(
     _ commands: [String], _ label: String
   ) throws {
     var driver = try ScreenDriver("")
-    driver.resize(84, 24)
-    for command in commands { driver.command(command) }
     driver.resize(100, 24)
+    for command in commands { driver.command(command) }
     #expect(driver.words(of: "header").contains(label), "\(driver.text)")
   }
 }

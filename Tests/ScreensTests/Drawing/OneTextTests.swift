@@ -46,7 +46,7 @@ import Testing
     var driver = try ScreenDriver("")
     driver.type(keys)
     #expect(
-      driver.lines(of: "commentary").count { $0.contains(#/500 ?ms/#) } == 1, "\(driver.text)")
+      driver.lines(of: "commentary").count { $0.contains("500 ms") } == 1, "\(driver.text)")
   }
 
   @Test func `an outcome replaces the event and the waiting line`() throws {

@@ -131,6 +131,7 @@ import Testing
     var driver = try ScreenDriver("").withCards
     driver.pressKeys("c )")
     #expect(driver.pressKeys("bksp enter") <= 2)
-    driver.expect("took back `crash R0`", "view 0 primary R0", "alice got the result", "faulty 0/1")
+    driver.expect(
+      "took back \"R0 crashes\"", "view 0 primary R0", "alice got the result", "faulty 0/1")
   }
 }

@@ -198,7 +198,8 @@ import Testing
     #expect(driver.model.history.branch == 0 && driver.model.history.step == originalEnd)
     #expect(driver.shows("branch 1 of 2"))
     driver.press(.character("T"))
-    #expect(driver.shows("branched from main") || driver.shows("main") && driver.shows("drop"))
+    #expect(
+      driver.shows("branched from main") || driver.shows("main") && driver.shows("message lost"))
   }
 
   @Test

@@ -18,7 +18,7 @@ import Testing
     ("c O space space space U", "\"the primary R0 crashes\"", []),
     ("c y U", "\"the primary R0 crashes\"", []),
     ("b l o s e space n e w enter U", "\"we lose NEW-VIEWs in view 1\" and its set-up", []),
-    ("c l l bksp enter U", "`retract 2`", ["crash R0"]),
+    ("c l l bksp enter U", "the removal of \"R0 crashes\"", ["crash R0"]),
   ])
   func `it takes back the last command or question at once`(
     keys: String, name: String, remaining: [String]
@@ -42,7 +42,7 @@ import Testing
   @Test func `a repair is undone as a repair, and is not listed as a fault`() throws {
     var driver = try ScreenDriver("", "lose R1>R2 50%")
     driver.pressKeys("1 d right right d right bksp")
-    #expect(driver.shows("delay R1>* 500ms") && !driver.windowWords.contains("delay R1>* 0s"))
+    #expect(driver.shows("R1 are delayed by 500 ms") && !driver.windowWords.contains("work again"))
     driver.pressKeys("esc U")
     #expect(driver.commands == ["lose R1>R2 50%", "delay R1>* 500ms"])
     driver.expect("undid \"the links work again\"")

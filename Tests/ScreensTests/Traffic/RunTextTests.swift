@@ -46,7 +46,8 @@ import Testing
     #expect(fresh.lines(of: "diagram") == picture)
     driver.expect("short of a quorum of 3")
     driver.pressKeys("space")
-    driver.expect("Only R2 and R3 are running, short of a quorum of 3.")
+    driver.expect(
+      "Only R2 and R3 are running, short of a quorum of 3.", "R2 has 2 of 3 VIEW-CHANGEs")
     #expect(driver.measurePlaybackSeconds { $0.words(of: "header").contains("time skips") } < 3)
   }
 
@@ -61,12 +62,22 @@ import Testing
       "equivocate R0", "R1 pre-prepared 1",
       "The primary R0 has proposed conflicting requests at seq 1."
     ),
+    ("cut CHECKPOINT *>*", "R1 executed 2", "CHECKPOINTs are lost."),
     ("equivocate R2", "R3 pre-prepared 1", "R3 does not count R2's"),
   ])
   func `the text says what a fault does`(fault: String, moment: String, text: String) throws {
     var driver = try ScreenDriver("", "load 300ms", fault, "run until " + moment)
     driver.pressKeys("space")
     driver.run(until: text)
+  }
+
+  @Test func `a checkpoint is given with its time once a replica has a later one`() throws {
+    var driver = try ScreenDriver("", "load 300ms", "run until R1 stable 5")
+    while driver.model.world.replicas.allSatisfy({ $0.lowWatermark.number < 10 }) {
+      driver.press(.step)
+    }
+    driver.pressKeys("space")
+    driver.expect("s: checkpoint 5 is stable")
   }
 
   @Test func `a selected request is the only one that the text names`() throws {
@@ -84,6 +95,21 @@ import Testing
     driver.pressKeys("a " + keys)
     #expect(driver.measurePlaybackSeconds { $0.model.world.now > .start + .seconds(4) } > 3)
     driver.expect(text)
+  }
+
+  @Test func `the result of a file operation stays until the next key`() throws {
+    var driver = try runningWithTraffic()
+    driver.model.showNotice("exported: run.html")
+    #expect(driver.measurePlaybackSeconds { $0.model.world.now > .start + .seconds(3) } > 3)
+    driver.expect("exported: run.html")
+  }
+
+  @Test func `a note stays on the screen while a replay goes on`() throws {
+    var driver = try ScreenDriver(
+      "", "load 300ms", "run 100ms", "note \"Watch R2\"", "run 3s", "goto 2")
+    driver.pressKeys("space")
+    #expect(driver.measurePlaybackSeconds { $0.model.world.now > .start + .seconds(3) } > 3)
+    driver.expect("Watch R2")
   }
 
   @Test func `a former Byzantine replica explains the count of faults`() throws {
@@ -123,12 +149,16 @@ import Testing
     #expect(driver.timeline().hasPrefix(" \(label), step"))
   }
 
-  @Test(arguments: ["d", "a", "e", "d U", "d left", "b q u o enter"])
+  @Test(arguments: [
+    "d", "a", "e", "d U", "d left", "b q u o enter", "d bksp", "d bksp enter", "d bksp enter U",
+    "d L", "d T", "u z",
+  ])
   func `no command syntax follows a key`(keys: String) throws {
     var driver = try ScreenDriver("")
     driver.pressKeys(keys)
     #expect(
-      ![">*", "load 300ms", "rule quorum off", "equivocate R0"].contains(where: driver.shows),
+      ![">*", "`", "load 300ms", "rule quorum off", "equivocate R0", "silence R0"].contains(
+        where: driver.shows),
       "\(driver.text)")
   }
 

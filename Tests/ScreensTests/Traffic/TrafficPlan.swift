@@ -16,6 +16,7 @@ struct TrafficPlan: CustomStringConvertible {
     }
     let clusters = [
       "", "clients=3 batch=2", "protocol=vr n=3", "", "rotate=2s", "", "protocol=paxos n=3", "",
+      "auth=macs", "n=7", "tentative=on",
     ]
     let cluster = clusters[Int(seed) % clusters.count]
     settings = "seed=\(seed) " + cluster
@@ -29,11 +30,10 @@ struct TrafficPlan: CustomStringConvertible {
       ]
       if !cluster.hasPrefix("protocol") {
         faults += [
-          ("silence R\(id)", "honest R\(id)"),
+          ("silence R\(id)", "honest R\(id)"), ("equivocate R\(id)", "honest R\(id)"),
           ("cut CHECKPOINT *>*", "heal"), ("partition R0 R1 | R2 R3", "heal"),
           ("cut NEW-VIEW *>*", "heal"),
         ]
-        if id == 0 { faults.append(("equivocate R0", "honest R0")) }
       }
       let (fault, repair) = pick(faults)
       commands.append((pick([350, 800, 1_370]), fault))

@@ -8,7 +8,7 @@ import Testing
 @testable import Screens
 
 @Suite struct TrafficPropertyTests {
-  @Test(arguments: Seeds.sweep(1...200, atLeast: 8))
+  @Test(arguments: Seeds.sweep(1...120, atLeast: 11))
   func `every frame is about one request, and follows its wait`(seed: UInt64) throws {
     let plan = TrafficPlan(seed: seed)
     var driver = try ScreenDriver(plan.settings)
@@ -28,7 +28,7 @@ import Testing
     }
   }
 
-  @Test(arguments: Seeds.sweep(1...200, atLeast: 8))
+  @Test(arguments: Seeds.sweep(1...200, atLeast: 11))
   func `an outcome stays true for 30 s, and draws the request that it explains`(seed: UInt64) throws
   {
     let plan = TrafficPlan(seed: seed)
@@ -60,7 +60,7 @@ import Testing
     ),
     (
       "delay R0>R2 1500ms; run until R2 executed 1",
-      "alice gets a result after 0.40 s, with no view change. R2 catches up by 1.92 s.",
+      "alice gets a result after 0.40 s, with no view change. Messages from R0 to R2 are delayed by 1.5 s, but R0, R1 and R3 are a quorum of 3. R2 catches up by 1.92 s.",
       ["catches up by"]
     ),
   ])

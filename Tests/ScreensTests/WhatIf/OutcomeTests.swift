@@ -285,9 +285,16 @@ import Testing
     var driver = try ScreenDriver("")
     try driver.ask(keys)
     #expect(driver.model.world.configuration != (try ScreenDriver("")).model.world.configuration)
-    #expect(
-      ["U undo", "press U to return"].contains(where: driver.text.containsWords)
-        && driver.press(.character("U")) == .returnToEarlierSession)
+    #expect(driver.press(.character("U")) == .returnToEarlierSession)
+  }
+
+  @Test(arguments: [("b7\n", "press U to return"), ("b7\nO", "U undo")])
+  func `a new cluster and its outcome name the key that leaves it`(keys: String, hint: String)
+    throws
+  {
+    var driver = try ScreenDriver("")
+    try driver.ask(keys)
+    driver.expect(hint)
   }
 
   @Test(arguments: ["b7\nc", "b7\ncO", "b7\nbnext check\n", "btimeout 5s\nO3cO"])

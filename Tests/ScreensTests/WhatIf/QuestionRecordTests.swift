@@ -52,8 +52,8 @@ import Testing
     var driver = try ScreenDriver("")
     try driver.ask("b\nOUeOyUbquo\nOUV2f3fT")
     let titles = [
-      "the primary R0 crashes", "equivocate R0", "a quorum is 2 instead of 3",
-      "fire R2 view-change; fire R3 view-change",
+      "the primary R0 crashes", "R0 equivocates", "a quorum is 2 instead of 3",
+      "R2's timer fired, R3's timer fired",
     ]
     #expect(driver.titles == titles)
     #expect(try driver.reopened().titles == titles)

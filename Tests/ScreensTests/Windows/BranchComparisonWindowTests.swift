@@ -13,8 +13,8 @@ import Testing
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
       try expectGolden(driver.render(columns, rows), "compare-\(columns)x\(rows)")
       let text = driver.render(columns, rows).text
-      #expect(text.contains("silence R1 and crash R2, which split after step 6"))
-      #expect(text.contains("≠") && text.contains("silence R1"))
+      #expect(text.contains("R1 silent and R2 crashed, which split after step 6"))
+      #expect(text.contains("≠") && text.contains("R1 silent"))
     }
     let wideScreenText = driver.render(120, 50).text
     let rows = wideScreenText.split(separator: "\n").map(String.init)

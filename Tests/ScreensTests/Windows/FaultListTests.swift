@@ -38,10 +38,10 @@ import Testing
     var driver = try ScreenDriver(
       settings, "crash R2", "run 300ms", "delay R1>* 20ms", "run 300ms", "restart R2", "run 300ms")
     driver.pressKeys("bksp")
-    driver.expect("Remove a fault", "step 2 crash R2", "delay R1>* 20ms")
-    #expect(!driver.shows("restart R2  "))
+    driver.expect("Remove a fault", "step 2 R2 crashes", "messages from R1 are delayed by 20 ms")
+    #expect(!driver.windowWords.contains("restart"))
     driver.pressKeys("c r enter")
-    driver.expect("took back `crash R2`; no longer applicable: restart R2")
+    driver.expect("took back \"R2 crashes\"; no longer applicable: R2 restarts")
     #expect(
       driver.commands == ["delay R1>* 20ms"]
         && driver.model.world.now == Instant(microseconds: 900_000))
@@ -133,14 +133,14 @@ import Testing
       "\(output)")
   }
 
-  @Test func `the screen does not say "as you did before" about a crash that a lesson injected`()
+  @Test func `the screen does not say "as before" about a crash that a lesson injected`()
     throws
   {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: 4)
     driver.press(.stepBack)
     #expect(
-      driver.model.history.nextCommand == .crash(ReplicaID(0)) && !driver.shows("as you did before")
+      driver.model.history.nextCommand == .crash(ReplicaID(0)) && !driver.shows("as before")
     )
   }
 }

@@ -287,8 +287,7 @@ extension ClusterDrawing {
     }
   }
 
-  /// Returns the text that a replica's log shows for an injected fault: a short label if there is
-  /// one, or else the whole command.
+  /// Returns the text that a replica's log shows for an injected fault.
   private static func shortLabel(_ command: Command) -> String {
     switch command {
     case .misbehave(_, let fault): fault.kind.keyword
@@ -297,7 +296,9 @@ extension ClusterDrawing {
     case .twin: "two copies"
     case .equivocate: "equivocates"
     case .delay: "link delayed"
-    default: command.text
+    case .silence: "falls silent"
+    case .honest: "honest again"
+    default: command.shortLabel
     }
   }
 

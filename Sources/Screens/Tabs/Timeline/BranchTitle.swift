@@ -21,7 +21,8 @@ extension SharedState {
     let playedStep: Int? = index == history.branch ? presentation.answer?.stops[0].step : nil
     let question: String? = asked.last { $0.followUpStart < max(playedStep ?? .max, 1) }.map {
       let parts = history.parts(of: $0, addedOn: index)
-      return (isBrief ? parts.shortLabel : parts.text).escapingControlCharacters
+      let title = display.isPlainMode ? parts.text : parts.listOfLabels
+      return (isBrief ? parts.shortLabel : title).escapingControlCharacters
     }
     if let question, !question.isEmpty { return question }
     // A lesson that makes branches of its own refers to them by name.

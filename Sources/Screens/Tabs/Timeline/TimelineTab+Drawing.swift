@@ -210,7 +210,7 @@ struct TimelineDrawing: ClickableDrawing {
       + questions.map {
         [
           Span("\($0.start + 1)".rightAligned(6) + "  what if: ", .label),
-          Span($0.words.escapingControlCharacters),
+          Span(scene.description(of: $0.parts)),
         ]
       }
   }

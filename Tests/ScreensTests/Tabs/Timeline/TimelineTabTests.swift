@@ -78,7 +78,7 @@ import Testing
     driver.press(.enter)
     #expect(
       driver.model.history.branch == 0 && driver.model.history.step == driver.model.history.end)
-    #expect(driver.shows("crash R2: branch 1 of "))
+    #expect(driver.shows("R2 crashed: branch 1 of "))
     driver.press(.left)
     #expect(driver.model.history.step == driver.model.history.end - 1)
     driver.press(.character("o"))
@@ -132,8 +132,7 @@ import Testing
     for (columns, rows) in ScreenRenderingTests.sizes + [(60, 18)] {
       for _ in 0..<31 { driver.press(.up) }
       for _ in 0..<31 {
-        let name = driver.model.history.branches[driver.model.tabs[TimelineTab.self].selectedBranch]
-          .name
+        let name = driver.model.title(ofBranch: driver.model.tabs[TimelineTab.self].selectedBranch)
         let selectedRow = driver.render(columns, rows).text.split(separator: "\n").first {
           $0.hasPrefix(" ►")
         }
@@ -179,7 +178,7 @@ import Testing
         == "silence-R1"
     )
     driver.press(.enter)
-    #expect(driver.shows("silence R1: branch 3 of 3"), "\(driver.text)")
+    #expect(driver.shows("R1 silent: branch 3 of 3"), "\(driver.text)")
   }
 
   @Test func `the user's notes on the selected branch are listed with their step numbers`() throws {
