@@ -107,6 +107,10 @@ struct FaultReplays: Sendable {
     } else if reseeding != nil, actual.ending != .settled {
       limits.endingWithoutProgress = .stalled
     }
+    // To confirm a violation, a replay need not wait for a lagging replica. It leaves time for two more views.
+    if reseeding != nil, case .violated = actual.ending {
+      limits.timeAfterResults = prefix.world.settings.viewChangeTimeout.doubled(2)
+    }
     current = (plan, ResultReplay(replay, limits))
     throw .unfinished
   }

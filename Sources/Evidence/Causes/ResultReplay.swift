@@ -10,6 +10,8 @@ struct ResultReplay: Sendable {
     let ignoresViolations: Bool
     /// If nil, a look-ahead decides.
     var endingWithoutProgress: RunResult.Ending?
+    /// How long the run may go on without progress once every request has its result; nil for as long as before.
+    var timeAfterResults: Duration?
   }
 
   private var replay: PartialReplay?
@@ -49,7 +51,9 @@ struct ResultReplay: Sendable {
   }
 
   private var end: Instant {
-    max(progress.lastAdvance.time + world.stallTime, limits.earliestEnd)
+    let shorterTime = progress.requests.isComplete ? limits.timeAfterResults : nil
+    let time = min(shorterTime ?? world.stallTime, world.stallTime)
+    return max(progress.lastAdvance.time + time, limits.earliestEnd)
   }
 
   private mutating func run(upTo lastStep: Int) -> RunResult.Ending? {
