@@ -23,11 +23,8 @@ extension MechanismFormatter {
     let timeout: String = failed.timer.timeout.textInLargestUnit
     let resend: String? = failed.resend.map { "\($0.client) resends after \($0.wait.roughText)" }
     if case .lateMessage(let late) = failed.obstacle {
-      return [
-        resend.map { "\($0), which starts timers of \(timeout)" },
-        clause(Obstacle.lateMessage(late)),
-      ].compactMap(
-        \.self)
+      let start: [String] = resend.map { ["\($0), which starts timers of \(timeout)"] } ?? []
+      return start + [clause(Obstacle.lateMessage(late))]
     }
     let obstacle: [String] = failed.obstacle.map { [clause($0)] } ?? []
     let first: FailedView.Group = failed.groups[0]
