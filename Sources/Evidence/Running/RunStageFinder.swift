@@ -100,10 +100,17 @@ struct RunStageFinder {
     case .command: true
     case .viewRequest: false
     case .viewEntry, .stateTransfer: isRecovery(event)
-    case .stableCheckpoint(_, let n, _): event.step == stepAtWhichQuorumHasCheckpoint(n)
+    case .stableCheckpoint(_, let n, let watermarks):
+      event.step == stepAtWhichQuorumHasCheckpoint(n)
+        && !mayStillReachOthers(event, discardingUpTo: watermarks.lowerBound)
     case .rejection(_, _, let sender, _):
       world.isFaultySender(sender) && event.step == stepOfFirstRejection(from: sender)
     }
+  }
+
+  /// A checkpoint is held back while its last CHECKPOINTs may be in flight, so that its sentence need not change.
+  private func mayStillReachOthers(_ event: MajorEvent, discardingUpTo n: SequenceNumber) -> Bool {
+    world.now <= event.time + world.configuration.mostLatency && !world.haveAllDiscarded(upTo: n)
   }
 
   private func stepAtWhichQuorumHasCheckpoint(_ n: SequenceNumber) -> Int? {

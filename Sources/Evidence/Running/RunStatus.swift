@@ -71,6 +71,11 @@ extension World {
     clients.contains { $0.outstandingRequest != nil && $0.retryCount > 0 }
   }
 
+  /// Returns whether the low watermark of every running, correct member has reached `n` (§4.3).
+  package func haveAllDiscarded(upTo n: SequenceNumber) -> Bool {
+    correctReplicas.compactMap(pbftReplica).allSatisfy { $0.lowWatermark >= n }
+  }
+
   fileprivate func isOverdue(_ request: OpenRequest, _ wait: Wait?) -> Bool {
     let isHeldUp = wait.map { !$0.causes.isEmpty } ?? false
     return isHeldUp || hasResentRequest

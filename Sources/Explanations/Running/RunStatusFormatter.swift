@@ -130,11 +130,9 @@ package final class RunStatusFormatter {
     return Narrator(world).clauses(events)
   }
 
-  /// A replica that is merely last does so in a moment, but one that lags does not.
   private func replicas(discardingUpTo n: SequenceNumber) -> String {
-    let ids = world.pbftReplicas.filter { $0.lowWatermark >= n }.map(\.id)
-    guard let lag = status.lag, !ids.contains(lag.replica) else { return "The replicas" }
-    return ids.names
+    if world.haveAllDiscarded(upTo: n) { return "The replicas" }
+    return world.pbftReplicas.filter { $0.lowWatermark >= n }.map(\.id).names
   }
 
   private func clause(_ change: RunStatus.ViewChange) -> String {

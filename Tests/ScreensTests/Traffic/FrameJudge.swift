@@ -43,6 +43,14 @@ struct FrameJudge {
     {
       problems.append("another client")
     }
+    if let match = text.firstMatch(of: #/The replicas discard seq \d+ to (\d+)/#),
+      let last = Int(match.1)
+    {
+      let keepers = scene.world.correctReplicas.filter {
+        scene.world.replicas[$0.index].lowWatermark.number < last
+      }
+      if !keepers.isEmpty { problems.append("\(keepers) have not discarded seq \(last)") }
+    }
     if !resendingClients.isEmpty, !Self.wordsOfWait.contains(where: text.contains) {
       problems.append("not about the wait")
     }
