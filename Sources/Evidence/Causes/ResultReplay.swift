@@ -10,7 +10,7 @@ struct ResultReplay: Sendable {
     let ignoresViolations: Bool
     /// If nil, a look-ahead decides.
     var endingWithoutProgress: RunResult.Ending?
-    /// How long the run may go on without progress once every request has its result; nil for as long as before.
+    /// How long the run may go on without progress once every request has its result; nil for `stallTime`.
     var timeAfterResults: Duration?
   }
 
