@@ -60,10 +60,11 @@ package final class Narrator {
     let actorName: String =
       if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
     func sentence(_ parts: [String]) -> String { "\(actorName) \(EventFormatter.list(parts))" }
-    let sendClauses: [String] =
+    func sendClauses(callingRequest name: String) -> [String] {
       furtherClauses
-      + describeSentMessages(
-        in: stepEvents, after: cause.kind.unwrappingTwin)
+        + describeSentMessages(
+          in: stepEvents, after: cause.kind.unwrappingTwin, callingRequest: name)
+    }
     let reason: String =
       (conflictDescription(in: cause) ?? reasonForResending(in: stepEvents)
       ?? reason(for: cause.kind.unwrappingTwin, hasOutcome: !outcomeClauses.isEmpty)).map {
@@ -82,16 +83,20 @@ package final class Narrator {
       ]
         + shortestSentences
     }
-    let fullSentence: String = sentence([triggerText] + outcomeClauses + sendClauses)
+    let fullSentence: String = sentence(
+      [triggerText] + outcomeClauses + sendClauses(callingRequest: "it"))
+    // The shorter sentences leave out the message that "it" would refer to.
+    let shortClauses = sendClauses(callingRequest: "the request")
     let resendSentences: [String] =
       stepEvents.contains { $0.kind.isResend(after: cause.kind) }
-      ? [sentence(sendClauses) + reason, sentence(sendClauses)] : []
+      ? [sentence(shortClauses) + reason, sentence(shortClauses)] : []
     let longSentences: [String] =
       resendSentences.isEmpty
       ? [fullSentence + reason, fullSentence]
       : [fullSentence + reason, resendSentences[0], fullSentence, resendSentences[1]]
     return longSentences
-      + (outcomeClauses.isEmpty ? [] : [sentence(outcomeClauses + sendClauses)]) + shortestSentences
+      + (outcomeClauses.isEmpty ? [] : [sentence(outcomeClauses + shortClauses)])
+      + shortestSentences
   }
 
   /// Returns a phrase for the event that made a node act, such as "times out".
@@ -253,7 +258,9 @@ package final class Narrator {
   }
 
   /// Describes the messages sent in a step: one clause for resent messages and one for new ones.
-  private func describeSentMessages(in stepEvents: [TraceEvent], after cause: TraceEvent.Kind)
+  private func describeSentMessages(
+    in stepEvents: [TraceEvent], after cause: TraceEvent.Kind, callingRequest requestName: String
+  )
     -> [String]
   {
     let allSends: [TraceEvent.Kind] = stepEvents.map(\.kind).filter {
@@ -269,7 +276,7 @@ package final class Narrator {
         recipients.count == 1
         ? " to \(first)" : kinds == [.request] || kinds == [.read] ? " to all replicas" : ""
       if kinds == [.request], cause.messageWithID?.message.kind == .request {
-        return "forwards it" + recipientSuffix
+        return "forwards \(requestName)" + recipientSuffix
       }
       return (isResend ? "resends " : "sends ") + EventFormatter.list(kinds.map(\.rawValue))
         + recipientSuffix
