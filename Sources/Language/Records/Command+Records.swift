@@ -76,7 +76,8 @@ extension Command {
       help: "make a replica send conflicting messages to two groups",
       details: "With `votes`, a primary also votes for each proposal. `with` makes a backup "
         + "collude with a primary that equivocates. Any other backup sends false votes to the replica "
-        + "after `against`, or else to those whose number is above n / 2.",
+        + "after `against`, or else to those whose number is above n / 2. "
+        + "`with` and `against` need PBFT.",
       example: "equivocate $replica;equivocate R0 alice/2>R1,R2 bob/1>R3 votes"
     ) {
       let replica: ReplicaID = try $0.replica()

@@ -42,7 +42,12 @@ extension World {
     if let colludingReplica = equivocation.colludingPrimary {
       try checkCollusion(of: replica, with: colludingReplica)
     }
-    if let deceived = equivocation.deceivedReplica { try check(.replica(deceived)) }
+    if let deceived = equivocation.deceivedReplica {
+      try check(.replica(deceived))
+      guard supports(.certificates) else {
+        throw CommandError(pbftOnlyMessage, help: "omit `against \(deceived)`")
+      }
+    }
     for share in equivocation.shares {
       try check(.client(share.request.client))
       for recipient in share.replicas { try check(.replica(recipient)) }

@@ -116,6 +116,15 @@ import Testing
         == driver.model.world.stateHash)
   }
 
+  @Test(arguments: ["vr", "paxos"])
+  func `only PBFT lets a backup name the replica to deceive`(name: String) throws {
+    let world = try ScreenDriver("protocol=\(name)").model.world
+    let command = Command.equivocate(ReplicaID(1), Equivocation(against: ReplicaID(2)))
+    let error = try #require(world.validationError(for: command))
+    #expect(error.reason == world.pbftOnlyMessage)
+    #expect(error.help == "omit `against R2`")
+  }
+
   @Test func `the bare command still deceives only the upper half`() throws {
     try outcome(after: "request alice append x a; equivocate R3").expect("affects no message")
   }
