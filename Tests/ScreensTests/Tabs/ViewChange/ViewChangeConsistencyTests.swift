@@ -25,7 +25,7 @@ import Testing
           let record = fuzzer.record(of: view)
           for replica in world.replicas {
             if !world.isCrashed(replica.id) {
-              comparisonCounts.stored += checkStoredViewChanges(record, replica, context)
+              comparisonCounts.stored += checkStoredViewChanges(record, replica, world, context)
             }
             for viewChange in record.viewChanges {
               let deliveryRecord = viewChange.deliveryRecord(at: replica.id)
@@ -81,7 +81,7 @@ import Testing
   /// Returns the number of stored VIEW-CHANGEs from other replicas, or 0 if the check does not
   /// apply.
   private func checkStoredViewChanges(
-    _ record: ViewChangeRecord, _ replica: Replica, _ comment: Comment
+    _ record: ViewChangeRecord, _ replica: Replica, _ world: World, _ comment: Comment
   ) -> Int {
     guard replica.view == record.view, !replica.isActive else { return 0 }
     var storedCount = 0
@@ -96,8 +96,13 @@ import Testing
     }
     for storedViewChange in replica.viewChanges
     where storedViewChange.view == record.view && storedViewChange.replica == replica.id {
-      let ownMessage = record.viewChanges.first { $0.content == storedViewChange }
-      #expect(ownMessage?.deliveryRecord(at: replica.id).status == .own, comment)
+      if let ownMessage = record.viewChanges.first(where: { $0.content == storedViewChange }) {
+        #expect(ownMessage.deliveryRecord(at: replica.id).status == .own, comment)
+      } else {
+        // A Byzantine backup is listed with the VIEW-CHANGE that it sent instead.
+        #expect(world.isFaulty(replica.id) && !replica.isPrimary, comment)
+        #expect(record.viewChanges.contains { $0.sender == replica.id && !$0.isWithheld }, comment)
+      }
     }
     return storedCount
   }
