@@ -8,12 +8,12 @@ import Testing
 
 @Suite
 struct `The highlighting of changes does not depend on how a step was reached` {
-  /// Returns renderings of the current step.
+  /// Returns renderings of the current step; the first shows the cards.
   ///
   /// To keep the test fast, most steps are rendered only at 80x24. Every 11th step is also rendered
   /// at other sizes, with windows open, and on the Rules tab.
   private static func screens(_ driver: ScreenDriver) -> [CellBuffer] {
-    var screens = [driver.render(80, 24)]
+    var screens = [driver.withCards.render(80, 24), driver.render(80, 24)]
     guard driver.model.history.step % 11 == 0 else { return screens }
     screens += [driver.render(60, 18), driver.render(120, 36)]
     var driverCopy = driver
