@@ -38,7 +38,7 @@ let hot: [SwiftSetting] = common + flags("-O") + flags("-Osize", if: .when(trait
 let warm: [SwiftSetting] =
   common + flags("-Osize", "-disable-cmo") + flags("-Onone", if: .when(traits: ["FastBuild"]))
 
-/// For the screens and exports, which take longer to optimise than their tests gain by it.
+/// For the screens, their menu and the exports, which take longer to optimise than their tests gain by it.
 let coldInTests: [SwiftSetting] = warm + flags("-Onone", if: .when(traits: ["TestBuild"]))
 
 /// For sentences, parsers, subcommands and tests.
@@ -116,19 +116,25 @@ let package = Package(
         "Search", "FileFormats",
       ],
       swiftSettings: cold),
+    .target(
+      name: "Questions",
+      dependencies: [
+        "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
+      ],
+      swiftSettings: coldInTests),
     .target(name: "Cells", swiftSettings: hot),
     .target(
       name: "Screens",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "AttackExplanations", "Teaching", "Cells",
+        "Search", "AttackExplanations", "Teaching", "Questions", "Cells",
       ],
       swiftSettings: coldInTests),
     .target(
       name: "RunExport",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "FileFormats",
-        "Cells", "Screens",
+        "Questions", "Cells", "Screens",
       ],
       exclude: ["Assets"], swiftSettings: coldInTests, plugins: ["EmbedFiles"]),
     // macOS uses its own ncurses, because Homebrew's headers clash with those in the Darwin module.
@@ -153,10 +159,8 @@ let package = Package(
       name: "pbftscope",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "AttackExplanations", "Teaching", "FileFormats", "Cells", "Screens", "RunExport",
-        "Terminal",
-        "Platform",
-        argumentParser,
+        "Search", "AttackExplanations", "Teaching", "FileFormats", "Questions", "Cells", "Screens",
+        "RunExport", "Terminal", "Platform", argumentParser,
       ],
       // SwiftPM plans a build again only if a target's folder changes. With this link in the folder,
       // it notices a new or removed demo.
@@ -193,9 +197,8 @@ let package = Package(
       name: "IntegrationTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "Teaching", "FileFormats", "Cells", "Screens", "RunExport", "SeedSupport",
-        "GoldenSupport",
-        "TmuxSupport", "pbftscope",
+        "Search", "Teaching", "FileFormats", "Questions", "Cells", "Screens", "RunExport",
+        "SeedSupport", "GoldenSupport", "TmuxSupport", "pbftscope",
       ],
       exclude: [
         "ScenarioFiles", "CustomProtocol/Golden", "Exports/Golden",
@@ -226,7 +229,7 @@ let package = Package(
     .testTarget(
       name: "ProgramTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Scenarios", "Cells", "Screens", "Terminal",
+        "PBFT", "Simulation", "Language", "Scenarios", "Questions", "Cells", "Screens", "Terminal",
         "SeedSupport", "TmuxSupport", "pbftscope", argumentParser,
       ],
       swiftSettings: cold),
@@ -234,7 +237,7 @@ let package = Package(
       name: "ScreensTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "Cells", "Screens", "SeedSupport", "GoldenSupport",
+        "Search", "Questions", "Cells", "Screens", "SeedSupport", "GoldenSupport",
       ],
       exclude: ["Golden"], swiftSettings: cold),
   ]

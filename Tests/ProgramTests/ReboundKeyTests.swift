@@ -6,6 +6,7 @@ import SeedSupport
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 @Suite struct `Scenarios open under any key bindings` {
@@ -41,7 +42,8 @@ import Testing
     let preferences = DisplayPreferences(parsing: settings)
     try #require(preferences.parseErrors.isEmpty, "\(settings)")
     let first = try HeadlessProgram()
-    let rules = MenuCatalogue(.init(replica: ReplicaID(0)), in: first.model).ruleItems
+    let rules = MenuCatalogue(.init(replica: ReplicaID(0)), in: first.model.questionContext)
+      .ruleItems
     let rule = try #require(rules.filter { $0.demoPath != nil }.randomElement(using: &random))
     let openings = [
       ["what-if \(rule.title)"], ["open \(random.next() % 25)"],

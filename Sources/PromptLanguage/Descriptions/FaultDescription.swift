@@ -7,8 +7,8 @@ package import Simulation
 /// Only the What if menu reads descriptions. Unlike the prompt, it shows its reading first, so it
 /// may choose what the words leave open, such as the length of a delay.
 package struct FaultDescription: Sendable {
-  /// A point in the protocol at which a fault begins.
-  package enum Moment: String, Sendable {
+  /// A point in the protocol that one of the menu's set-ups leads to.
+  package enum Stage: String, Sendable {
     case afterProposal, duringRequest, afterRequest, duringViewChange
     /// Before the primary's next proposal, after which it crashes.
     case beforeLastProposal
@@ -23,7 +23,7 @@ package struct FaultDescription: Sendable {
   package private(set) var faults: [Command] = []
   /// Whether the words are about one message of a kind, and not about all later ones.
   package private(set) var isAboutOneMessage: Bool = false
-  package private(set) var moment: Moment?
+  package private(set) var stage: Stage?
   /// The time that passes before the faults begin.
   package private(set) var startDelay: Duration?
   /// How long the faults last; nil if they are not repaired.
@@ -71,7 +71,7 @@ package struct FaultDescription: Sendable {
     for line in Self.joiningTargets(of: expanded) {
       let words: [String] = line.split(separator: " ").map(String.init)
       switch words[0] {
-      case "moment": moment = Moment(rawValue: words[1]) ?? moment
+      case "moment": stage = Stage(rawValue: words[1]) ?? stage
       case "for" where words.count == 1: period = period ?? .aWhile
       case "for", "after", "until":
         guard case .run(let time)? = try? Command(parsing: "run \(words[1])", in: vocabulary) else {

@@ -1,7 +1,7 @@
 /// The placeholders of the patterns in `Phrasing.faultDescriptions`.
 extension PlaceholderPatterns {
   static var descriptionPhrases: [Table] {
-    [subjectPhrases, trafficPhrases, timingPhrases]
+    [subjectPhrases, trafficPhrases, timingPhrases, momentPhrases]
   }
 
   private static let replica: String = "replica|node|server"

@@ -11,7 +11,7 @@ package struct QuestionText: Hashable, Sendable {
     package let isInSequence: Bool
   }
 
-  private let words: [String]
+  let words: [String]
 
   package var text: String { words.joined(separator: " ").replacing(" ,", with: ",") }
 
@@ -35,7 +35,7 @@ package struct QuestionText: Hashable, Sendable {
   private static let wordsForSequence: Set<String> = [
     "then", "later", "afterwards", "subsequently",
   ]
-  private static let conjunctions: Set<String> = wordsForSequence.union([
+  static let conjunctions: Set<String> = wordsForSequence.union([
     ",", "and", "while", "but", "plus", "+", "&", "also", "meanwhile",
   ])
 
@@ -53,7 +53,7 @@ package struct QuestionText: Hashable, Sendable {
     words = Self.writingNumbersInDigits(Array(suppositions.joined(separator: [","])))
   }
 
-  private init(words: some Sequence<String>) { self.words = Array(words) }
+  init(words: some Sequence<String>) { self.words = Array(words) }
 
   /// Whether the text refers to something that it does not name.
   package var hasPronoun: Bool { !Self.pronouns.isDisjoint(with: words) }

@@ -195,6 +195,7 @@ enum PlaceholderPatterns {
       "TABNUMBER": TabSelection.tabNames.enumerated().map {
         CommandPattern("\($0 + 1)", .commands($1))
       },
+      "LETTER": patterns((0..<26).map(DigestShortNames.name)),
       "RULE": patterns(Rule.allCases.map(\.name)),
       "TIMER": patterns(TimerName.allCases.map(\.keyword)),
       "SETTINGNAME": patterns(Setting.allCases.map(\.keyword)),

@@ -2,6 +2,7 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
+internal import Questions
 internal import Scenarios
 internal import Simulation
 

@@ -2,6 +2,7 @@ internal import Cells
 internal import Language
 internal import PBFT
 internal import PromptLanguage
+internal import Questions
 internal import Scenarios
 internal import Simulation
 

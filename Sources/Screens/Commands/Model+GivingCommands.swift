@@ -1,4 +1,5 @@
 internal import Language
+internal import Questions
 internal import Scenarios
 internal import Search
 internal import Simulation
@@ -28,14 +29,20 @@ extension Model {
       // Each of the commands has already added itself to the question.
       finish(started, asking: nil)
     case .question(let plan), .opening(let plan, _):
-      finish(started, asking: try history.perform(plan, at: replica))
+      finish(started, asking: try perform(plan))
       returnToTab()
     case .setUp(let setUp):
-      let question = try history.perform(setUp.plan, at: replica)
+      let question = try perform(setUp.plan)
       isRunning = false
       finish(started, asking: question)
       returnToTab()
       showRound(of: setUp)
+    }
+  }
+
+  private mutating func perform(_ plan: PlannedQuestion) throws(InputRefusal) -> AskedQuestion {
+    do throws(CommandError) { return try history.perform(plan, at: replica) } catch {
+      throw InputRefusal(error)
     }
   }
 

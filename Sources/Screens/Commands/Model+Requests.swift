@@ -34,10 +34,3 @@ extension Model {
     if !display.isPlainMode { isRunning = true }
   }
 }
-
-extension World {
-  /// The clients that wait for no result, without the administrator.
-  var idleClients: [ClientID] {
-    clients.filter { $0.outstandingRequest == nil && !$0.id.isAdministrator }.map(\.id)
-  }
-}

@@ -1,6 +1,7 @@
 internal import Cells
 internal import Explanations
 internal import Language
+internal import Questions
 internal import Simulation
 
 /// Names earlier commands: in words on the screen, and as they are typed in plain mode.

@@ -1,3 +1,4 @@
+internal import Questions
 internal import Simulation
 
 /// What a key, a menu, the prompt or a pipe asks of the simulation, for `Model.give`.

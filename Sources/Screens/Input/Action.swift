@@ -1,4 +1,5 @@
 package import Language
+package import Questions
 package import Scenarios
 package import Simulation
 

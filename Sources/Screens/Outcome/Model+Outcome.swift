@@ -1,6 +1,7 @@
 internal import Evidence
 internal import Language
 internal import PBFT
+internal import Questions
 internal import Scenarios
 internal import Search
 internal import Simulation
@@ -72,14 +73,5 @@ extension Model {
     guard let question = currentQuestion, question.end == history.step || step == history.step
     else { return history.step }
     return history.firstPause(in: question)
-  }
-}
-
-extension World {
-  /// Returns whether this client waits for a result, or for nil whether any does.
-  func hasWaitingRequest(of id: ClientID?) -> Bool {
-    let waiting: [ClientID] = clients.filter { $0.outstandingRequest != nil }.map(\.id)
-    guard let id else { return !waiting.isEmpty }
-    return waiting.contains(id)
   }
 }

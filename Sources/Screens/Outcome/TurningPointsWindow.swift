@@ -2,6 +2,7 @@ internal import Cells
 internal import Explanations
 internal import Language
 internal import PBFT
+internal import Questions
 internal import Simulation
 
 /// Lists the steps that decided an outcome, any remedy, and the ways back to the question.

@@ -1,5 +1,6 @@
 internal import Evidence
 internal import PBFT
+internal import Questions
 internal import Simulation
 
 /// The deliveries and timeouts that bring the logs into a state that the user has asked for.

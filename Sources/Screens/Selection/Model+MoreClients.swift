@@ -1,4 +1,5 @@
 internal import Language
+internal import Questions
 internal import Simulation
 
 extension Model {

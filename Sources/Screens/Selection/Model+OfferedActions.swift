@@ -1,6 +1,7 @@
 internal import Evidence
 internal import Explanations
 internal import PBFT
+internal import Questions
 internal import Simulation
 
 /// Lists the actions for the selected item.

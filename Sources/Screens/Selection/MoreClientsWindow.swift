@@ -1,4 +1,5 @@
 internal import Cells
+internal import Questions
 
 /// Offers a cluster with one more client, when the logs need a request and every client is waiting.
 struct MoreClientsWindow: ListWindow {

@@ -1,5 +1,6 @@
 internal import Cells
 internal import Language
+internal import Questions
 internal import Search
 
 /// The window in which the user picks an earlier fault to remove.

@@ -1,4 +1,5 @@
 internal import Cells
+internal import Questions
 package import Simulation
 
 /// Starts over, and moves between this session and the ones that the program still holds.

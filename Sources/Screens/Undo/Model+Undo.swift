@@ -1,5 +1,6 @@
 internal import Explanations
 internal import Language
+internal import Questions
 internal import Search
 internal import Simulation
 

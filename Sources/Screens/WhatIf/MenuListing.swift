@@ -1,6 +1,7 @@
 internal import Language
 internal import PBFT
 internal import PromptLanguage
+internal import Questions
 internal import Simulation
 
 /// The lines of the What if menu for a typed text.
@@ -17,41 +18,48 @@ struct MenuListing: Sendable {
   /// The typed words that the first item does not account for.
   private(set) var unreadWords: [String] = []
   private var reader: MenuReader = MenuReader()
+  private var activeItems: [MenuItem]?
 
   /// The number of lines that the smallest screen shows at once.
   private static let pageSize: Int = 7
 
   mutating func update(
-    for query: MenuQuery, about selection: SelectedItem, in state: some SharedState
+    for query: MenuQuery, about selection: MenuSelection, in context: QuestionContext,
+    library: ScenarioLibrary
   ) {
     isSearch = !query.onlySelects
     isExact = false
     isInvalid = query.invalidOperand != nil
     problem = query.invalidOperand ?? query.promptProblem
     unreadWords = []
-    let world: World = state.world
+    let world: World = context.world
     func fit(_ item: MenuItem) -> MenuItem { query.fitting(item, to: selection, in: world) }
-    let lessons: [DemoFile] = state.scenarioLibrary.demos.filter { $0.kind == .lesson }
+    let lessons: [DemoFile] = library.demos.filter { $0.kind == .lesson }
     if isSearch {
-      let found: [RankedItem] = reader.search(query, about: selection, in: state)
-      list(found, after: reader.read(query, found: found.first, in: state))
+      let found: [RankedItem] = reader.search(query, about: selection, in: context)
+      list(found, after: reader.read(query, found: found.first, in: context))
       // A shorter text matches too many lessons to be worth reading them all.
       let lessonIndices: [Int] =
-        query.text.count < 4 ? [] : state.scenarioLibrary.lessonSearch.value.matches(query.text)
+        query.text.count < 4 ? [] : library.lessonSearch.value.matches(query.text)
       let lessonItems: [MenuItem] = lessonIndices.prefix(2).map { fit(Self.item(lessons[$0])) }
       // A lesson's whole title is better evidence than a reading of its words as a description.
       let hasEntry: Bool = query.reading != nil || found.first?.isExact == true
       if !hasEntry, lessonItems.first?.isTitled(query.text) == true { isExact = false }
       insert(lessons: lessonItems, query)
     } else {
-      let all: [MenuItem] = reader.items(about: query.subject, in: state)
-      items = overview(all, lessons, isAboutClient: query.subject.client != nil).map(fit)
+      let all: [MenuItem] = reader.items(about: query.subject, in: context)
+      let active = activeItems ?? MenuCatalogue.activeItems(in: context)
+      activeItems = active
+      items = active + overview(all, lessons, isAboutClient: query.subject.client != nil).map(fit)
     }
-    if state.history.hasLogsSetUpByHand { declineSetUps() }
+    if context.hasLogsSetUpByHand { declineSetUps() }
   }
 
   /// Discards what was worked out for one state of the simulation.
-  mutating func forgetState() { reader = MenuReader() }
+  mutating func forgetState() {
+    reader = MenuReader()
+    activeItems = nil
+  }
 
   /// Says which words no entry accounts for; nil if one accounts for all, or if there is none.
   var unreadWordsRemark: String? {
@@ -74,19 +82,14 @@ struct MenuListing: Sendable {
   private func overview(_ all: [MenuItem], _ lessons: [DemoFile], isAboutClient: Bool) -> [MenuItem]
   {
     var lines: [MenuItem] = isAboutClient ? all.filter { $0.group == .clients } : []
-    let firstPage: [MenuItem] = all.filter { $0.prominence == .firstPage }
-    var featured: [MenuItem] = all.filter { $0.prominence == .featured }
-    featured.insert(contentsOf: firstPage, at: Self.pageSize - firstPage.count)
-    lines += featured
+    lines += all.filter { $0.prominence == .featured }.sorted {
+      $0.firstPagePosition ?? .max < $1.firstPagePosition ?? .max
+    }
     for group in MenuItem.Group.allCases where group != .clients || !isAboutClient {
       let members: [MenuItem] = all.filter { $0.group == group }
       let count: Int = group == .lessons ? lessons.count : members.count
       guard count > 0 else { continue }
-      lines.append(
-        MenuItem(
-          title: group.rawValue, tag: "\(count) \(count == 1 ? "entry" : "entries")",
-          explanation: "Enter opens or closes this group. A search also covers closed groups.",
-          effect: .toggle(group)))
+      lines.append(.heading(of: group, count: count))
       guard openGroups.contains(group) else { continue }
       lines += members.filter { $0.prominence != .featureOff }
       lines +=
@@ -97,7 +100,7 @@ struct MenuListing: Sendable {
 
   /// Lists the reading of the whole text, the best matches, and a page of weaker ones if they are few.
   private mutating func list(_ found: [RankedItem], after reading: MenuItem?) {
-    let bestCount: Int = found.count { $0.rank.isAsComplete(as: found[0].rank) }
+    let bestCount: Int = found.count { $0.isAsComplete(as: found[0]) }
     items = found.prefix(max(bestCount, Self.pageSize)).map(\.item)
     isExact = reading != nil
     guard let reading else { return unreadWords = found.first?.unreadWords ?? [] }
@@ -115,8 +118,8 @@ struct MenuListing: Sendable {
   }
 
   private static func item(_ lesson: DemoFile) -> MenuItem {
-    MenuItem(
-      group: .lessons, title: lesson.title, tag: "lesson \(lesson.name.prefix(while: \.isNumber))",
-      explanation: lesson.topics.first?.question ?? "", effect: .open(path: lesson.path))
+    .lesson(
+      lesson.title, number: lesson.name.prefix(while: \.isNumber),
+      question: lesson.topics.first?.question ?? "", path: lesson.path)
   }
 }

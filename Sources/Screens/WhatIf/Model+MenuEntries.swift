@@ -1,4 +1,5 @@
 package import Evidence
+internal import Questions
 
 /// Lets a benchmark go through the whole What if menu.
 extension Model {

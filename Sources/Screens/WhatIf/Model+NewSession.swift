@@ -1,3 +1,4 @@
+package import Questions
 internal import Simulation
 
 /// Enters the session that a question needs.

@@ -1,3 +1,4 @@
+internal import Questions
 internal import Simulation
 
 /// Asks "what if", from the menu or in typed words.
@@ -36,7 +37,7 @@ extension Model {
         throw InputRefusal(
           "nothing was applied: no question has just been answered; \(hint(.outcome))")
       }
-      try withContext { menu.change(.when, by: 1, &$1) }
+      try withContext { menu.change(.lastQuestion, by: 1, &$1) }
       _ = menu.refresh(from: self)
     }
     guard let item = menu.selectedItem, menu.listing.isExact else {

@@ -1,5 +1,6 @@
 internal import Cells
 internal import Language
+internal import Questions
 internal import Simulation
 
 /// The contents of the What if menu, and the places in it that take a click.
@@ -14,20 +15,6 @@ extension WhatIfWindow {
         abs(index - selectedItemIndex) <= max(scene.display.size.rows, minimumScreenSize.rows)
       lines.append(.init(spans: isNear ? line(index, width, scene) : [], itemIndex: index))
     }
-    let arrowsField: String = field == .when ? "when" : "set-up"
-    let hints: [String] =
-      fields.count > 1
-      ? ["Tab: next field  ← →: change it  ", "Tab ← →: change  "]
-      : fields.count == 1
-        ? ["← →: \(arrowsField)  Tab: edit  0-9: replica  ", "← →: \(arrowsField)  "]
-        : ["Tab: edit  0-9: replica  "]
-    let keyHints: [String] =
-      switch selectedItem?.effect {
-      case nil: [items.isEmpty ? "" : "↓: pick an entry  "]
-      case .toggle: ["Enter: open or close  "]
-      case .action: ["Enter: apply  "]
-      default: (hints + [""]).map { "Enter: apply  " + $0 }
-      }
     var title: WindowTitle = filter.title(
       "What if", placeholder: " (type a few letters to search)", scene.glyphs)
     if listing.unreadWordsRemark != nil { title.text += " (partial matches)" }
@@ -35,23 +22,36 @@ extension WhatIfWindow {
       title: title,
       lines: lines, selectedIndex: selectedItemIndex, detail: detail(scene, width),
       keyHints: firstFitting(
-        width - 2, keyHints.map { scene.asciiIfNeeded("\($0)Esc: close") }),
+        width - 2, keyHints(scene).map { scene.asciiIfNeeded("\($0)Esc: close") }),
       minimumWidth: width, fillsHeight: true)
+  }
+
+  /// The keys for the selected item, from the longest text to the shortest.
+  private func keyHints(_ scene: Scene) -> [String] {
+    switch selectedItem?.effect {
+    case nil: return [items.isEmpty ? "" : "↓: pick an entry  "]
+    case .toggle: return ["Enter: open or close  "]
+    case .action: return ["Enter: apply  "]
+    default: break
+    }
+    let enter = "Enter: \(editor?.repairsActiveFault == true ? "repair" : "apply")  "
+    let digits: String =
+      switch fieldForDigits?.meaning {
+      case .time: "0-9: time  "
+      case .number: "0-9: number  "
+      case .replica, nil: "0-9: replica  "
+      }
+    let arrows = fields.isEmpty ? "" : "← →: change  "
+    guard fields.count > 1 else {
+      return [arrows + "Tab: edit  " + digits, arrows, ""].map { enter + $0 }
+    }
+    let tab = "Tab: next field  " + arrows
+    let edit = "\(scene.keys.name(of: .openCommandPrompt)) edits  "
+    return [tab + digits + edit, tab + digits, tab, "Tab ← →: change  ", ""].map { enter + $0 }
   }
 
   private func line(_ index: Int, _ width: Int, _ scene: Scene) -> [Span] {
     let item: MenuItem = items[index]
-    if case .messages(let fault) = item.effect {
-      return [Self.indent]
-        + MessageFault.Field.allCases.flatMap {
-          [
-            Span($0.label),
-            fieldSpan(
-              fault.text(of: $0, in: scene.world),
-              isSelected: index == selectedItemIndex && field == .messages($0), scene),
-          ]
-        }
-    }
     if case .toggle(let group) = item.effect {
       let heading: String = "\(listing.openGroups.contains(group) ? "-" : "+") \(item.title)"
       return [
@@ -59,33 +59,106 @@ extension WhatIfWindow {
         Span(item.tag, .muted),
       ]
     }
-    var isAvailable: Bool = item.refusal == nil
-    if index == selectedItemIndex {
-      isAvailable = plan?.problem == nil
-    } else if isAvailable, item.situation == nil {
-      isAvailable =
-        item.commands.first.flatMap((earlierWorld ?? scene.world).validationError) == nil
-    }
+    let isAvailable = isAvailable(index, scene)
     let (mark, style): (String, Style) =
       item.isActive
       ? (text(scene.glyphs.received), .fault)
       : isAvailable ? (" ", .plain) : (text(scene.glyphs.rejected), .muted)
-    let tag: String =
-      width < 56 ? "" : " " + (item.isActive ? "active" : isAvailable ? item.tag : "unavailable")
-    let title: String = "\(mark) \(item.title.escapingControlCharacters)".truncated(
-      toColumns: width - tag.columns, ellipsis: text(scene.glyphs.ellipsis))
-    return [Span(title.leftAligned(width - tag.columns), style), Span(tag, .muted)]
+    var spans = [Span(mark + " ", style)] + sentence(of: index, style: style, scene).map(\.span)
+    let tag = tag(of: index, isAvailable: isAvailable)
+    // The sentence matters more than the tag.
+    guard width >= 56, spans.columns + 1 + tag.columns <= width else {
+      return Self.truncated(spans, to: width, ellipsis: text(scene.glyphs.ellipsis))
+    }
+    spans.append(Span("".leftAligned(width - spans.columns - tag.columns), style))
+    return spans + [Span(tag, .muted)]
   }
 
-  private func fieldSpan(_ value: String, isSelected: Bool, _ scene: Scene) -> Span {
-    Span(
-      isSelected
-        ? text(scene.glyphs.arrowLeft) + value + text(scene.glyphs.arrowRight) : "[\(value)]",
-      Style(.key))
+  private func isAvailable(_ index: Int, _ scene: Scene) -> Bool {
+    let item = items[index]
+    if index == selectedItemIndex { return plan?.problem == nil }
+    guard item.refusal == nil else { return false }
+    guard item.startsWithItsCommand, let command = item.commands.first else { return true }
+    return (earlierWorld ?? scene.world).validationError(for: command) == nil
+  }
+
+  private func tag(of index: Int, isAvailable: Bool) -> String {
+    let item = items[index]
+    if item.isActive { return item.isPartlyActive ? "active on some links" : "active" }
+    guard isAvailable else { return "unavailable" }
+    return if case .messages = item.effect { "" } else { item.tag }
+  }
+
+  private static func truncated(_ spans: [Span], to width: Int, ellipsis: String) -> [Span] {
+    guard spans.columns > width else { return spans }
+    var kept: [Span] = []
+    for span in spans {
+      let room = width - kept.columns
+      guard span.columns + ellipsis.columns <= room else {
+        let end = (span.text + "  " + ellipsis).truncated(toColumns: room, ellipsis: ellipsis)
+        return kept + [Span(end, span.style)]
+      }
+      kept.append(span)
+    }
+    return kept
+  }
+
+  private func sentence(of index: Int, style: Style, _ scene: Scene) -> [FieldSpan] {
+    let isSelected = index == selectedItemIndex
+    let edited = isSelected ? editor?.sentence : nil
+    let focused = isSelected ? field : nil
+    return (edited ?? items[index].sentence(in: earlierWorld ?? scene.world)).pieces.map { piece in
+      let text = piece.text.escapingControlCharacters
+      guard let field = piece.field.map(Field.item) else {
+        return FieldSpan(span: Span(text, style))
+      }
+      return fieldSpan(text, for: field, isFocused: field == focused, scene)
+    }
+  }
+
+  private func fieldSpan(_ value: String, for field: Field, isFocused: Bool, _ scene: Scene)
+    -> FieldSpan
+  {
+    let shown =
+      isFocused
+      ? text(scene.glyphs.arrowLeft) + value + text(scene.glyphs.arrowRight) : "[\(value)]"
+    return FieldSpan(span: Span(shown, Style(.key)), field: field)
+  }
+
+  /// Returns the fields below the list, with as many in each row as fit.
+  private func detailFieldRows(_ width: Int, _ scene: Scene) -> [[FieldSpan]] {
+    guard let editor else { return [] }
+    let focused = field
+    var rows: [[FieldSpan]] = []
+    for field in fields {
+      guard let (label, value) = labelAndValue(of: field, editor) else { continue }
+      let cell = [
+        FieldSpan(span: Span(label + ": ", .label), field: field),
+        fieldSpan(value, for: field, isFocused: field == focused, scene),
+      ]
+      let longer = rows.last.map { $0 + [FieldSpan(span: "  ")] + cell }
+      if let longer, longer.map(\.span).columns <= width {
+        rows[rows.count - 1] = longer
+      } else {
+        rows.append(cell)
+      }
+    }
+    return rows
+  }
+
+  /// Returns nil for a field of the sentence.
+  private func labelAndValue(of field: Field, _ editor: QuestionEditor) -> (String, String)? {
+    switch field {
+    case .item(.value): nil
+    case .item(.when): ("When", editor.text(of: .when))
+    case .item(.period): ("Lasts", editor.text(of: .period))
+    case .item(.setUp): ("Set-up", editor.text(of: .setUp))
+    case .lastQuestion: ("Start", "\(isDuringQuestion ? "during" : "after") the last question")
+    }
   }
 
   private func detail(_ scene: Scene, _ width: Int) -> [[Span]] {
-    guard let item = selectedItem, let plan else {
+    guard let item = selectedItem, let editor else {
       guard let remark = listing.unreadWordsRemark else {
         return [[Span(listing.problem ?? filter.noMatchMessage)]]
       }
@@ -94,37 +167,31 @@ extension WhatIfWindow {
     }
     switch item.effect {
     case .toggle: return [[Span(item.explanation)]]
-    case .action(let action): return [[Span(item.explanation)], keyLine(for: action, scene)]
+    case .action(let action):
+      return [[Span(item.explanation)], keyLine(for: Action(action), scene)]
     default: break
     }
-    var lines: [[Span]] = []
-    if fields.contains(.when) {
-      let value: String = "\(isDuringQuestion ? "during" : "after") the last question"
-      lines.append([Span("When: ", .label), fieldSpan(value, isSelected: field == .when, scene)])
-    }
-    if let setUp = plan.setUp {
-      lines.append([
-        Span("Set-up: ", .label),
-        fieldSpan(item.acceptsSetUp ? setUp : "none", isSelected: field == .setUp, scene),
-      ])
-    }
+    let plan = editor.plan
+    var lines = detailFieldRows(width, scene).map { $0.map(\.span) }
     if let problem = plan.problem {
-      lines.append([Span("unavailable: \(problem)", .fault)])
+      lines.append([Span("unavailable: \(problem)".escapingControlCharacters, .fault)])
     } else {
-      lines.append([
-        Span(": ", .label),
-        Span(
-          [plan.opening ?? "", plan.commands.summary].filter { !$0.isEmpty }.joined(
-            separator: "; "),
-          Style(.key)),
-      ])
+      lines.append([Span(": ", .label), Span(plan.summary, Style(.key))])
       if let remark = plan.question.remark { lines.append([Span(remark, .fault)]) }
     }
-    guard case .messages(let fault) = item.effect else {
-      return lines + [[Span(plan.timing ?? item.explanation)]]
+    let sentence = sentence(of: selectedItemIndex, style: .plain, scene).map(\.span)
+    let isCutOff = Self.indent.columns + sentence.columns > width
+    return lines + [isCutOff ? sentence : [Span(explanation(editor))]]
+  }
+
+  private func explanation(_ editor: QuestionEditor) -> String {
+    if field == .item(.when) { return editor.momentExplanation }
+    if editor.repairsActiveFault {
+      return "Enter repairs this fault. To change it instead, change a field."
     }
-    // A narrow screen cuts the line itself off.
-    return lines + [width < 66 ? line(selectedItemIndex, width, scene) : [Span(fault.explanation)]]
+    if editor.item.isActive { return "Enter replaces the fault in force with this one." }
+    if case .messages(let fault) = editor.item.effect { return fault.explanation }
+    return editor.plan.timing ?? editor.item.explanation
   }
 
   private func keyLine(for action: Action, _ scene: Scene) -> [Span] {
@@ -138,32 +205,38 @@ extension WhatIfWindow {
   mutating func click(at position: Position, _ context: inout ActionContext) {
     let content: ListContent = listContent(in: context.scene)
     let layout: ListWindowLayout = ListWindowLayout(content, in: context.layout.tabArea)
+    var index = selectedItemIndex
+    var clicked: Field?
     if layout.detailRegion.contains(position) {
-      let fieldsByRow: [Field] = [.when, .setUp].filter(fields.contains)
-      guard let field = fieldsByRow.dropFirst(position.y - layout.detailRegion.y).first else {
-        return click(line: selectedItemIndex, &context)
-      }
-      return change(field, by: 1, &context)
+      let rows = detailFieldRows(content.minimumWidth, context.scene)
+      let row = rows.dropFirst(position.y - layout.detailRegion.y).first
+      clicked = row?.field(atColumn: position.x - layout.detailRegion.x)
+      if row != nil, clicked == nil { return }
+    } else {
+      guard let row = layout.list.index(at: position), let line = content.lines[row].itemIndex
+      else { return }
+      index = line
+      let column = position.x - layout.list.region.x - Self.indent.columns
+      clicked = sentence(of: index, style: .plain, context.scene).field(atColumn: column)
     }
-    guard let row = layout.list.index(at: position), let index = content.lines[row].itemIndex else {
-      return
-    }
-    if index == selectedItemIndex,
-      let clicked = field(atColumn: position.x - layout.list.region.x, context.scene)
-    {
-      return change(clicked, by: 1, &context)
-    }
-    click(line: index, &context)
+    guard index == selectedItemIndex, let clicked else { return click(line: index, &context) }
+    change(clicked, by: 1, &context)
   }
+}
 
-  private func field(atColumn column: Int, _ scene: Scene) -> Field? {
-    guard case .messages(let fault) = selectedItem?.effect else { return nil }
-    var end: Int = Self.indent.columns
-    for part in MessageFault.Field.allCases {
-      let start: Int = end + part.label.columns
-      end =
-        start + fieldSpan(fault.text(of: part, in: scene.world), isSelected: false, scene).columns
-      if (start..<end).contains(column) { return .messages(part) }
+/// A piece of a line, with the field that a click on it changes.
+private struct FieldSpan {
+  let span: Span
+  var field: WhatIfWindow.Field?
+}
+
+extension [FieldSpan] {
+  fileprivate func field(atColumn column: Int) -> WhatIfWindow.Field? {
+    var start = 0
+    for piece in self {
+      let end = start + piece.span.columns
+      if (start..<end).contains(column) { return piece.field }
+      start = end
     }
     return nil
   }

@@ -1,37 +1,38 @@
 internal import Cells
 internal import Language
 internal import PBFT
+internal import Questions
 internal import Simulation
 
 /// The What if menu, which finds faults, rules to disable, other clusters and lessons.
 struct WhatIfWindow: ListWindow {
   /// Something about the selected item that the arrows can change.
   enum Field: Hashable, Sendable {
-    case messages(MessageFault.Field), setUp
+    case item(QuestionField)
     /// Whether the fault happens during the question whose outcome is shown, or after it.
-    case when
-
-    var takesReplica: Bool { self == .messages(.sender) || self == .messages(.recipients) }
+    case lastQuestion
   }
 
   /// The index while the text has unread words, and the user has not picked a line.
   private static let noSelection: Int = -1
 
   var selectedItemIndex: Int = 0 {
-    didSet { if selectedItemIndex != oldValue { selectedField = nil } }
+    didSet { if selectedItemIndex != oldValue { focus(on: nil) } }
   }
   private(set) var filter: SearchFilter
   private(set) var listing: MenuListing = MenuListing()
-  /// What the selected item does.
-  private(set) var plan: MenuItem.Plan?
-  private var selectedField: Field?
+  /// The selected item with its fields.
+  @CopyOnWrite private(set) var editor: QuestionEditor?
+  /// The field that the user has moved to or changed.
+  private var chosenField: Field?
+  /// What has been typed into that field.
+  private var entry: FieldEntry = FieldEntry()
   private let selection: SelectedItem
   private var subject: MenuCatalogue.Subject
   /// The digit that has just selected a replica, which becomes search text if more is typed.
   private var leadingDigit: (text: String, earlierSubject: MenuCatalogue.Subject)?
   private var needsSearch: Bool = true
   private var searchedText: String?
-  private var plannedItem: MenuItem?
   /// The step at which the question whose outcome is shown had been asked.
   private let stepOfQuestion: Int?
   private(set) var isDuringQuestion: Bool = false
@@ -58,29 +59,58 @@ struct WhatIfWindow: ListWindow {
     items.indices.contains(selectedItemIndex) ? items[selectedItemIndex] : nil
   }
 
+  /// What the selected item does.
+  var plan: MenuItem.Plan? { editor?.plan }
+
   var fields: [Field] {
-    let setUp: [Field] = plan?.setUp == nil ? [] : [.setUp]
-    let when: [Field] = stepOfQuestion != nil && selectedItem?.actsOnCluster == true ? [.when] : []
-    guard case .messages = selectedItem?.effect else { return setUp + when }
-    return MessageFault.Field.allCases.map(Field.messages) + setUp + when
+    let followsQuestion = stepOfQuestion != nil && selectedItem?.actsOnCluster == true
+    return (editor?.fields ?? []).map(Field.item) + (followsQuestion ? [.lastQuestion] : [])
   }
 
-  /// A search has already chosen the verb and the kind of message, so the arrows start elsewhere.
+  /// The field that the arrows change.
   var field: Field? {
-    let preferred: Field = selectedField ?? .messages(filter.isEmpty ? .kind : .extent)
-    return fields.contains(preferred) ? preferred : fields.last
+    let fields = fields
+    let preferred = [chosenField].compactMap(\.self) + startingFields
+    return preferred.first(where: fields.contains) ?? fields.first
+  }
+
+  /// Where the arrows start, if not at the first field.
+  private var startingFields: [Field] {
+    guard let editor else { return [] }
+    func fields(_ roles: QuestionField.Role...) -> [Field] {
+      roles.map { .item(.value($0, clause: 0)) }
+    }
+    // Of a fault in force, the amount is changed most often.
+    if editor.item.isActive { return fields(.time, .messages(.delay), .messages(.percent)) }
+    let details: [Field] = [.lastQuestion, .item(.setUp)]
+    // A search has already chosen the node and the kind of message.
+    if listing.isSearch { return fields(.messages(.extent), .time) + details }
+    let hasFieldsInLine = editor.fields != editor.detailFields
+    return hasFieldsInLine ? fields(.messages(.kind)) : details
+  }
+
+  /// The field that takes digits, and what they mean there; nil if they select a replica.
+  var fieldForDigits: (field: QuestionField, meaning: DigitMeaning)? {
+    let hasFocus = chosenField != nil || selectedItem?.isActive == true
+    guard hasFocus, case .item(let field)? = field else { return nil }
+    return editor?.digitMeaning(in: field).map { (field, $0) }
+  }
+
+  private func isForField(_ key: Key) -> Bool {
+    guard let meaning = fieldForDigits?.meaning else { return false }
+    guard case .character(let character) = key else { return key == .backspace && !entry.isEmpty }
+    return entry.accepts(character, as: meaning)
   }
 
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
     if key == .left || key == .right, field != nil, self.filter.applying(.end) == self.filter {
       return false
     }
+    if isForField(key) { return false }
     var filter: SearchFilter = filter
     if case .character(let character) = key {
-      // A digit at the start, or in a field, selects a replica; `handle` types it if there is none.
-      if character.isNumber, self.filter.isEmpty || selectedField?.takesReplica == true {
-        return false
-      }
+      // A digit at the start selects a replica; `handle` types it if there is none.
+      if character.isNumber, self.filter.isEmpty { return false }
       if let digit = leadingDigit.take() {
         filter = SearchFilter("\(digit.text)\(character)", acceptsSentences: true)
         subject = digit.earlierSubject
@@ -108,29 +138,40 @@ struct WhatIfWindow: ListWindow {
   private mutating func update(_ state: some SharedState) {
     if needsSearch {
       let (index, tag, field): (Int, String?, Field?) = (
-        selectedItemIndex, selectedItem?.tag, selectedField
+        selectedItemIndex, selectedItem?.tag, chosenField
       )
       findItems(state)
       // Choosing another replica or opening a group keeps the chosen line.
       if searchedText == filter.text, items.indices.contains(index), items[index].tag == tag {
         selectedItemIndex = index
-        if field == .when { selectedField = field }
       }
+      if field == .lastQuestion, searchedText == filter.text { chosenField = field }
       searchedText = filter.text
     }
-    if plannedItem != selectedItem {
-      (plannedItem, plan) = (selectedItem, selectedItem?.plan(in: state))
+    if editor?.item != selectedItem {
+      editor = selectedItem.map { QuestionEditor($0, in: state.questionContext) }
     }
   }
 
   private mutating func findItems(_ state: some SharedState) {
     let query: MenuQuery = MenuQuery(filter.text, about: subject, in: state.world)
-    listing.update(for: query, about: selection, in: state)
-    (selectedItemIndex, selectedField, needsSearch) = (0, nil, false)
-    if listing.unreadWordsRemark != nil { selectedItemIndex = Self.noSelection }
+    listing.update(
+      for: query, about: MenuSelection(selection), in: state.questionContext,
+      library: state.scenarioLibrary)
+    needsSearch = false
+    focus(on: nil)
+    let firstInactive = items.firstIndex { !$0.isActive } ?? 0
+    selectedItemIndex = listing.unreadWordsRemark == nil ? firstInactive : Self.noSelection
     guard !listing.isSearch, selection.isTraffic, !query.subject.isNamed else { return }
-    selectedItemIndex =
-      items.firstIndex { if case .messages = $0.effect { true } else { false } } ?? 0
+    let general = items[firstInactive...].firstIndex {
+      if case .messages = $0.effect { true } else { false }
+    }
+    selectedItemIndex = general ?? firstInactive
+  }
+
+  private mutating func focus(on field: Field?) {
+    chosenField = field
+    entry = FieldEntry()
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
@@ -140,21 +181,31 @@ struct WhatIfWindow: ListWindow {
       return true
     }
     switch key {
+    case _ where isForField(key): typeIntoField(key, &context)
     case .character(let character)
     where character.isNumber || leadingDigit != nil && " %.,<>-".contains(character):
       type(character, &context)
     case .left, .right: change(field, by: key == .left ? -1 : 1, &context)
     case .tab where fields.count > 1:
-      selectedField = fields.drop { $0 != field }.dropFirst().first ?? fields.first
+      focus(on: fields.drop { $0 != field }.dropFirst().first ?? fields.first)
     case .backTab where fields.count > 1:
-      selectedField = fields.prefix { $0 != field }.last ?? fields.last
+      focus(on: fields.prefix { $0 != field }.last ?? fields.last)
     case .backTab: context.showError("this entry has no other field")
-    case .tab, .character(":"):
-      context.request(.openPrompt(selectedItem?.commands.first?.text ?? plan?.lines.first ?? ""))
+    case .tab, .character(":"): context.request(.openPrompt(lineForPrompt))
     case .enter: chooseSelectedItem(&context)
     default: return moveSelection(key, among: items.count, &context)
     }
     return true
+  }
+
+  /// The commands that the selected item gives; a rule is disabled here instead of in its demo.
+  private var lineForPrompt: String {
+    guard let plan else { return "" }
+    let commands = plan.commands.isEmpty ? selectedItem?.commands ?? [] : plan.commands
+    if case .newSession(.demo) = plan.destination {
+      return commands.map(\.text).joined(separator: "; ")
+    }
+    return ([plan.opening].compactMap(\.self) + commands.map(\.text)).joined(separator: "; ")
   }
 
   mutating func chooseSelectedItem(_ context: inout ActionContext) {
@@ -180,11 +231,6 @@ struct WhatIfWindow: ListWindow {
     if let index = character.wholeNumberValue, index < context.scene.totalReplicaCount,
       leadingDigit == nil
     {
-      if case .messages(var fault) = selectedItem?.effect,
-        case .messages(let field) = selectedField, fault.set(field, to: ReplicaID(index))
-      {
-        return listing.items[selectedItemIndex].effect = .messages(fault)
-      }
       if filter.isEmpty, subject.replica == ReplicaID(index), subject.client == nil {
         context.notice = Notice("the entries are about \(subject.replica)")
       }
@@ -199,20 +245,35 @@ struct WhatIfWindow: ListWindow {
     (context.cursor.client, needsSearch) = (subject.client, true)
   }
 
+  private mutating func typeIntoField(_ key: Key, _ context: inout ActionContext) {
+    guard let field = fieldForDigits?.field else { return }
+    chosenField = .item(field)
+    var typed = entry
+    if case .character(let character) = key { typed.append(character) } else { typed.removeLast() }
+    do throws(CommandError) {
+      if !typed.isEmpty { try editor?.enter(typed, into: field) }
+      entry = typed
+      keepEdits()
+    } catch { context.showError(error.description) }
+  }
+
   mutating func change(_ field: Field?, by distance: Int, _ context: inout ActionContext) {
     guard let field else { return context.showError("this line has nothing to change") }
-    selectedField = field
-    guard field != .when else {
+    focus(on: field)
+    guard case .item(let itemField) = field else {
       isDuringQuestion.toggle()
       listing.forgetState()
-      (needsSearch, plannedItem) = (true, nil)
+      needsSearch = true
+      editor = nil
       return
     }
-    guard case .messages(var fault) = selectedItem?.effect, case .messages(let part) = field else {
-      return listing.items[selectedItemIndex].changeSetUp(by: distance)
-    }
-    fault.change(part, by: distance, in: earlierWorld ?? context.world)
-    listing.items[selectedItemIndex].effect = .messages(fault)
+    editor?.change(itemField, by: distance)
+    keepEdits()
+  }
+
+  /// Stores the changed item in the list, so that it keeps its values while another is selected.
+  private mutating func keepEdits() {
+    if let item = editor?.item { listing.items[selectedItemIndex] = item }
   }
 
   func apply(_ context: inout ActionContext) {
@@ -222,7 +283,7 @@ struct WhatIfWindow: ListWindow {
     }
     if let problem = plan.problem { return context.showError(problem) }
     if case .action(let action) = selectedItem?.effect {
-      return context.request(.closeWindow, .action(action))
+      return context.request(.closeWindow, .action(Action(action)))
     }
     guard plan.effect == .none else { return context.request(.eventLoopEffect(plan.effect)) }
     var question: PlannedQuestion = plan.question

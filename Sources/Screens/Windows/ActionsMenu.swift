@@ -96,11 +96,3 @@ struct ActionsMenu: ListWindow {
       keyHints: "Enter: apply  /: search  Esc: close", maxDetailRows: 1, minimumWidth: 44)
   }
 }
-
-extension [Command] {
-  /// The commands on one line, abbreviated to the first two if there are more than six.
-  var summary: String {
-    prefix(count > 6 ? 2 : 6).map(\.text).joined(separator: "; ")
-      + (count > 6 ? "; and \(count - 2) more" : "")
-  }
-}

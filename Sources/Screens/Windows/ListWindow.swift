@@ -1,4 +1,5 @@
 internal import Cells
+internal import Questions
 internal import Simulation
 
 /// The content of a list window: its lines, the selected item, and an explanation of that item.

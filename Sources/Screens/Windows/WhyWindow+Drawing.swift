@@ -2,6 +2,7 @@ internal import Cells
 internal import Evidence
 internal import Language
 internal import PBFT
+internal import Questions
 internal import Simulation
 
 /// Draws the Why window, which explains one replica's progress.

@@ -1,6 +1,7 @@
 internal import Language
 internal import PBFT
 internal import Platform
+internal import Questions
 internal import Scenarios
 internal import Screens
 internal import Simulation

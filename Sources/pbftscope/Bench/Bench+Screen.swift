@@ -1,5 +1,6 @@
 internal import Cells
 internal import PBFT
+internal import Questions
 internal import Screens
 internal import Simulation
 

@@ -26,20 +26,23 @@ import Testing
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
       "Search", "FileFormats", "Dispatch",
     ],
+    "Questions": [
+      "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
+    ],
     "Cells": [],
     "Screens": [
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-      "Search", "AttackExplanations", "Teaching", "Cells", "Dispatch",
+      "Search", "AttackExplanations", "Teaching", "Questions", "Cells", "Dispatch",
     ],
     "RunExport": [
       "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "FileFormats",
-      "Cells", "Screens",
+      "Questions", "Cells", "Screens",
     ],
     "Terminal": ["Cells", "CTerminal", "Glibc", "Musl", "Darwin"],
     "Platform": ["FoundationEssentials", "Foundation", "Glibc", "Musl"],
     "pbftscope": [
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-      "Search", "AttackExplanations", "Teaching", "FileFormats", "Cells",
+      "Search", "AttackExplanations", "Teaching", "FileFormats", "Questions", "Cells",
       "Screens", "RunExport", "Terminal", "Platform", "ArgumentParser", "Dispatch",
     ],
     // A build plugin.

@@ -7,6 +7,8 @@ import Screens
 import Simulation
 import Testing
 
+@testable import Questions
+
 @Suite struct `Exports of a lecture` {
   private func lecture(_ keys: String) throws -> ExportedRun {
     var history = History(Configuration(scheme: .ideal))

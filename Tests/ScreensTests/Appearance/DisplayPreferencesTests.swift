@@ -201,12 +201,9 @@ import Testing
     #expect(driver.model.hint(.hints) == "F9 hint for help")
     driver.press(.character("b"))
     driver.type("n")
-    #expect(driver.menu?.selectedItemIndex == 1 && driver.shows("Tab: edit"))
-    var driverAfterTabKey: ScreenDriver = driver
-    driverAfterTabKey.press(.tab)
-    #expect(driverAfterTabKey.model.isPromptOpen)
+    #expect(driver.menu?.selectedItemIndex == 1)
     driver.press(.function(9))
-    #expect(driver.model.isPromptOpen)
+    #expect(driver.shows(": equivocate R0; request bob"))
   }
 
   @Test func `custom key bindings and the theme persist when another scenario is opened`() throws {

@@ -3,6 +3,7 @@ import PBFT
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 @Suite struct `A user's command from any source` {

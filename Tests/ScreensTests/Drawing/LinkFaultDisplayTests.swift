@@ -5,6 +5,7 @@ import SeedSupport
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 /// Every link fault and every per-replica timeout must be visible for as long as it applies.
@@ -177,9 +178,8 @@ import Testing
           network.partitionSides.map { $0.count(where: \.isReplica) }.max() ?? replicaCount
         #expect(largestSideSize < driver.model.world.settings.voteThresholds.quorum)
         driver.press(.character("b"))
-        #expect(driver.model.faultItems().contains { $0.tag == word && $0.isActive })
-        let healIndex = try #require(driver.model.faultItems().lastIndex { $0.tag == "heal" })
-        driver.press(.down, times: healIndex)
+        #expect(driver.shows("● the network splits into"))
+        try driver.select("every link works again")
         driver.press(.enter)
         #expect(driver.model.world.linkFaults.isEmpty)
       }

@@ -157,8 +157,10 @@ import Testing
         && row.split(separator: "1  B  pre").count == 2,
       "\(row)")
     #expect(driver.shows("R0 ★ EQUIVOCATES"))
-    try driver.ask("bdeceive")
-    #expect(driver.text.containsWords("deceives one backup active"), "\(driver.text)")
+    try driver.ask("b")
+    #expect(
+      driver.text.containsWords("[the primary R0] sends conflicting messages active"),
+      "\(driver.text)")
   }
 
   @Test(arguments: [4, 7, 13])

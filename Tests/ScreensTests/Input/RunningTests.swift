@@ -4,6 +4,7 @@ import PBFT
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 @Suite struct `Space runs, and the cluster stays live` {

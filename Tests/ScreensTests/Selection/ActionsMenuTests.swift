@@ -3,6 +3,7 @@ import PBFT
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 @Suite struct `Actions on the selected replica or message` {
@@ -39,7 +40,7 @@ import Testing
   ) throws {
     var driver = try ScreenDriver("")
     driver.pressKeys(keys + " b")
-    #expect(driver.menu?.items.first?.effect == .commands([.crash(ReplicaID(replica))]))
+    #expect(driver.menu?.items.first { !$0.isActive }?.commands == [.crash(ReplicaID(replica))])
     driver.pressKeys("esc")
     #expect(driver.model.selection == .replica(ReplicaID(replica)))
   }

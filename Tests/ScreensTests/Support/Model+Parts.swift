@@ -28,10 +28,6 @@ extension Model {
       .shownDiagram
   }
 
-  func faultItems() -> [MenuItem] {
-    WhatIfWindow(about: selection, in: self, opening: [.faults]).items
-  }
-
   func viewChangeLines(for words: [String]) -> [String]? {
     var tab = ViewChangeTab()
     return tab.viewChangeLines(for: words, in: Scene(plainModeModel))

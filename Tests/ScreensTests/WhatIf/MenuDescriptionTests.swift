@@ -4,6 +4,7 @@ import PBFT
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 @Suite struct `The menu never answers another question` {
@@ -86,7 +87,7 @@ import Testing
     var driver = try ScreenDriver("")
     try driver.ask("bR0 crashes then R1 crashes")
     driver.expect(
-      "R0 crashes, then backup R1 crashes", "comes after 3.59 s, once a request has its result")
+      "crashes, then [backup R1] crashes", "comes after 3.59 s, once a request has its result")
     try driver.ask("\n")
     #expect(
       driver.commands == ["crash R0", "crash R1"]
@@ -121,7 +122,7 @@ import Testing
   @Test func `it finds traffic, undo, start over and the list of faults`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("b")
-    driver.expect("the link between R0 and R3 is 500 ms slower", "start continuous traffic")
+    driver.expect("the link between [R0] and [R3] is [500 ms] slower", "start continuous traffic")
     try driver.ask("traffic\n")
     #expect(driver.model.isRunning && driver.commands == ["load 300ms"])
     try driver.ask("cbremove fault\n")
@@ -149,7 +150,7 @@ import Testing
     let outcomeWorld = driver.model.world
     try driver.ask("bR2 crashes")
     if isDuring { driver.press(.right) }
-    driver.expect("When:", "\(isDuring ? "during" : "after") the last question")
+    driver.expect("Start:", "\(isDuring ? "during" : "after") the last question")
     try driver.ask("\n")
     #expect(driver.model.world.now == (isDuring ? .start : outcomeWorld.now))
     #expect(driver.commands.last == "crash R2" && driver.commands.first == "equivocate R0")

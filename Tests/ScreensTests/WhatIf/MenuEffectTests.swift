@@ -6,6 +6,7 @@ import SeedSupport
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 @Suite struct `Every entry of the menu shows its effect` {
@@ -23,14 +24,14 @@ import Testing
     for (index, keys) in ["", "O␛"].enumerated() {
       var start = try ScreenDriver.withRuleDemos()
       try start.ask(keys)
-      var items = MenuCatalogue(.init(replica: ReplicaID(0)), in: start.model).items
+      var items = MenuCatalogue(.init(replica: ReplicaID(0)), in: start.model.questionContext).items
       // An entry that stands for a key, such as the one for traffic, has no plan to compare.
       items.removeAll { if case .action = $0.effect { true } else { false } }
       // The tests start from ideal signatures, and the program from real ones.
       items[try #require(items.firstIndex { $0.name == "scheme" })].effect = .setting(
         .scheme, "ideal")
       for item in Sweep.sample(items, offset: 5 * index) {
-        let plan = item.plan(in: start.model)
+        let plan = item.plan(in: start.model.questionContext)
         guard plan.problem == nil,
           plan.effect == .none || testedSessions.insert(plan.effect).inserted
         else { continue }

@@ -5,6 +5,7 @@ import SeedSupport
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 @Suite struct `The menu reads a question as the prompt does` {
@@ -102,7 +103,7 @@ import Testing
         ? menu.menu : WhatIfWindow(about: start.model.selection, in: start.model, searching: text)
       var item = try #require(window?.items.first, "\(text)")
       item.acceptsSetUp = false
-      let plan = item.plan(in: start.model)
+      let plan = item.plan(in: start.model.questionContext)
       var opened = UpdateEffect.none
       if case .askInNewSession(.cluster(let cluster, _)) = plan.effect {
         opened = .startCluster(cluster)

@@ -5,6 +5,7 @@ import Scenarios
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 @Suite struct `The record of a question` {

@@ -4,6 +4,7 @@ import Scenarios
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 @Suite struct `What a session saves only as text is read back` {
@@ -17,7 +18,7 @@ import Testing
   @Test(arguments: ["", "protocol=vr", "auth=macs", "spare=1"])
   func `each line of the menu keeps its kind`(settings: String) throws {
     let model = try ScreenDriver(settings, "crash R1", "delay R2>* 1s").model
-    let items = MenuCatalogue(.init(replica: ReplicaID(0)), in: model).items
+    let items = MenuCatalogue(.init(replica: ReplicaID(0)), in: model.questionContext).items
     #expect(items.count > 50)
     for item in items {
       let parts = item.questionParts(in: model.world)

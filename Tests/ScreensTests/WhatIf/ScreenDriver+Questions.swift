@@ -7,6 +7,7 @@ import SeedSupport
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 extension ScreenDriver {
@@ -51,9 +52,11 @@ extension ScreenDriver {
   static func forEachOutcomeOfMenu(_ body: (String, inout ScreenDriver) throws -> Void) throws {
     let start = try withRuleDemos()
     var count = 0
-    for item in Sweep.sample(MenuCatalogue(.init(replica: ReplicaID(0)), in: start.model).items) {
+    for item in Sweep.sample(
+      MenuCatalogue(.init(replica: ReplicaID(0)), in: start.model.questionContext).items)
+    {
       if case .action = item.effect { continue }
-      let plan = item.plan(in: start.model)
+      let plan = item.plan(in: start.model.questionContext)
       guard plan.problem == nil else { continue }
       var driver = start
       if plan.effect == .none {

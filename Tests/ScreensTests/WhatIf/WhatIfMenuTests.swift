@@ -5,6 +5,7 @@ import Scenarios
 import Simulation
 import Testing
 
+@testable import Questions
 @testable import Screens
 
 @Suite struct `The What if menu` {
@@ -47,10 +48,10 @@ import Testing
     #expect(driver.model.tabTakesKeys && driver.model.world.networkFaults == faults)
   }
 
-  @Test func `the arrows choose the moment of a crash`() throws {
+  @Test func `the arrows choose the set-up of a crash`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("b1")
-    driver.press(.left, .left, .enter)
+    driver.press(.backTab, .left, .left, .enter)
     #expect(driver.model.world.highestViews == (View(1), View(0)))
     #expect(driver.model.world.isCrashed(ReplicaID(1)))
   }
@@ -67,13 +68,13 @@ import Testing
     var driver = try ScreenDriver("")
     driver.press(.character("b"), .end)
     let closed = try #require(driver.menu?.items)
-    #expect(closed.count == 31 && closed.count { $0.prominence == .featured } == 23)
+    #expect(closed.count == 32 && closed.count { $0.prominence == .featured } == 26)
     driver.press(.enter, .pageDown)
     driver.expectPhrases(["the timeout does not double"])
     driver.press(.pageUp, .left)
     #expect(driver.menu?.items == closed)
     for _ in 1...2 { try driver.click(on: "+ Clients") }
-    driver.expectPhrases(["- Clients", "client bob sends nothing"])
+    driver.expectPhrases(["- Clients", "client [bob] sends nothing"])
   }
 
   @Test(arguments: ["checkpoint", "reply", "vouch"])
@@ -93,7 +94,7 @@ import Testing
   @Test func `the arrows and Tab change the fields of the general entry`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("blose commit")
-    driver.press(.left, .backTab, .right, .backTab, .right, .right, .enter)
+    driver.press(.left, .backTab, .backTab, .right, .backTab, .right, .right, .enter)
     #expect(driver.commands == ["lose COMMIT R1>R0 33%"] && driver.model.tabTakesKeys)
   }
 
@@ -107,15 +108,13 @@ import Testing
   @Test func `an unavailable item says why, and an active one is marked`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("cb\n")
-    driver.expectPhrases(["● the primary R0 crashes", "unavailable:"])
+    driver.expectPhrases(["● [the primary R0] crashes", "unavailable:"])
     #expect(driver.commands == ["crash R0"] && driver.model.notice?.isError == true)
   }
 
-  @Test(arguments: [Key.character(":"), .tab]) func `a command can be edited at the prompt`(
-    _ key: Key
-  ) throws {
+  @Test func `a command can be edited at the prompt`() throws {
     var driver = try ScreenDriver("")
-    driver.press(.character("1"), .character("b"), key)
+    driver.press(.character("1"), .character("b"), .character(":"))
     #expect(driver.shows(": crash R1_"))
   }
 
@@ -150,9 +149,11 @@ import Testing
     var driver = try ScreenDriver(settings)
     try driver.ask(keys + "b")
     let before = driver.model.history.step
-    for item in MenuCatalogue(.init(replica: driver.model.replica), in: driver.model).items
+    for item in MenuCatalogue(
+      .init(replica: driver.model.replica), in: driver.model.questionContext
+    ).items
     where !item.isSpecialised {
-      let plan = item.plan(in: driver.model)
+      let plan = item.plan(in: driver.model.questionContext)
       guard plan.problem == nil, item.actsOnCluster, plan.effect == .none else { continue }
       var model = driver.model
       try model.give(.question(plan.question))

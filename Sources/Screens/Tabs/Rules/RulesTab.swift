@@ -3,6 +3,7 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
+internal import Questions
 internal import Search
 internal import Simulation
 
@@ -91,10 +92,11 @@ struct RulesTab: TabDefinition {
       let lines: [String] = menu.items.uniqued().compactMap { item in
         var bare: MenuItem = item
         bare.demoPath = nil
-        let plan: MenuItem.Plan = bare.plan(in: scene)
+        let plan: MenuItem.Plan = bare.plan(in: scene.questionContext)
+        let tag = item.isActive ? "repair" : item.tag
         return plan.problem != nil || plan.lines.isEmpty
           ? nil
-          : "\(item.tag.isEmpty ? "" : item.tag + ", ")\(item.words(in: scene.world)): "
+          : "\(tag.isEmpty ? "" : tag + ", ")\(item.words(in: scene.world)): "
             + plan.lines.joined(separator: "; ")
       }
       return lines.isEmpty ? [menu.listing.problem ?? "no available fault matches"] : lines

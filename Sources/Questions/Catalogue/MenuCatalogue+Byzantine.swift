@@ -1,0 +1,122 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The items that make a replica break the protocol.
+extension MenuCatalogue {
+  var byzantineItems: [MenuItem] {
+    let others: [Principal] = world.machines.filter { $0 != id }.map(Principal.replica)
+    let (view, n): (View, SequenceNumber) = (
+      world.viewStatus(of: id)?.view ?? View(0), world.lastExecuted(of: id).next
+    )
+    let forged: Forgery.Content =
+      world.settings.protocol.usesCrashTolerantSyntax(for: .commit)
+      ? .told(.commit, Forgery.CrashTolerantFields(view, n)) : .commit(view, n, .bogus)
+    let deceived = subject.peer ?? world.members.replicas.last { $0 != id } ?? id
+    let shares = EquivocationPlan.shares(of: id, against: deceived, in: world)
+    let recipient = subject.peer ?? world.machines.first { $0 != id } ?? id
+    let faulty: ReplicaID = replicaToRepair { world.firstActiveFault(of: $0) != nil }
+    return FaultKind.all(under: world.settings).map(item) + [
+      item(
+        "equivocate to one",
+        "\(field(id)) deceives one \(terms.backup), \(field(deceived, as: FieldValue.peer))",
+        [.equivocate(id, Equivocation(shares: shares))]
+          + (countsCommands ? [] : world.requestsForEquivocation),
+        title: "\(name(id)) deceives one \(terms.backup)",
+        "One replica gets a different request for the same sequence number."),
+      item(
+        "twin", "\(field(id)) runs as two copies",
+        [
+          .twin(
+            id, [Array(others.prefix(others.count / 2)), Array(others.dropFirst(others.count / 2))])
+        ], words: "stolen steals leaked private key",
+        "Two copies share one key, and each talks to half of the others. That is one Byzantine replica."
+      ),
+      item(
+        "forge", "\(field(id)) makes up one message for \(field(recipient, as: FieldValue.peer))",
+        [.forge(Forgery(from: id, to: .replica(recipient), content: forged))],
+        title: "\(name(id)) makes up one message",
+        words: "early premature commit vote",
+        "It sends the message in its own name, to one recipient."),
+      item(
+        "honest", "\(field(faulty)) stops misbehaving", [.honest(faulty)],
+        isRepair: world.firstActiveFault(of: faulty) != nil,
+        "It still counts as faulty, because its earlier messages remain."),
+    ]
+  }
+
+  private func item(for kind: FaultKind) -> MenuItem {
+    let isInViewChange: Bool = Situation.needed(by: kind) == .viewChangeWithRequest
+    let suitsBackup: Bool =
+      isInViewChange
+      || [.usurp, .wrongVotes, .repeatVotes, .falseVotes, .askForView].contains(kind)
+    let replica: ReplicaID =
+      suitsBackup
+      ? selectedBackup(or: kind.role == .newPrimary ? nextPrimary : world.lastBackup) : id
+    let isNext: Bool = kind.role == .newPrimary && replica == nextPrimary
+    let name = isNext ? "the new \(terms.primary) \(replica)" : name(replica)
+    let fault = specification(of: kind, at: replica)
+    var entry: MenuItem = item(
+      kind.keyword, "\(QuestionSentence(name, for: .replica(replica))) \(predicate(for: fault))",
+      [.misbehave(replica, fault)], title: "\(name) \(kind.title(under: world.settings))",
+      words: "byzantine \(isInViewChange ? "lies view change " : "")"
+        + Self.keywords(of: kind),
+      "The replica \(kind.explanation(under: world.settings)).")
+    entry.lateStartReason = isNext ? nil : kind.deferralReason(for: replica, in: world)
+    entry.prominence =
+      entry.lateStartReason != nil ? .specialised : kind == .lieToClients ? .featured : .ordinary
+    return entry
+  }
+
+  /// Returns the usual form of a fault, with any values that the user has chosen in its fields.
+  private func specification(of kind: FaultKind, at replica: ReplicaID) -> FaultSpecification {
+    guard case .misbehave(_, let usual) = command(for: kind, at: replica) else {
+      return FaultSpecification(kind)
+    }
+    return FaultSpecification(
+      kind, subject.parameters[kind] ?? usual.parameter, target: subject.target ?? usual.target)
+  }
+
+  /// Returns the usual command for a fault, with any client or time that was typed.
+  private func command(for kind: FaultKind, at replica: ReplicaID) -> Command {
+    // By default, these faults deceive the replicas above n / 2, and the last of four has no such peer.
+    if [.twoFaced, .twoNewViews].contains(kind), world.machines.count == 4,
+      replica == world.machines[3]
+    {
+      let target: FaultTarget = FaultTarget(to: [.replica(world.machines[1])])
+      return .misbehave(replica, FaultSpecification(kind, target: target))
+    }
+    let parameter: FaultSpecification.Parameter? =
+      switch kind.parameterForm {
+      case .client: subject.client.map { .client($0) }
+      case .time: typedTime.map { .time($0) }
+      default: nil
+      }
+    return parameter.map { .misbehave(replica, FaultSpecification(kind, $0)) }
+      ?? kind.suggestion(for: replica, in: world)
+  }
+
+  private static func keywords(of kind: FaultKind) -> String {
+    switch kind {
+    case .lieToClients: "wrong false reply result"
+    case .censor: "ignores starves request"
+    case .skipNumber: "gap hole null"
+    case .beyondWindow: "huge sequence number exhausts"
+    case .askForView: "spurious spam false accuses keeps demanding endless"
+    case .forgeSender: "spoofs pretends signature forge identity name"
+    case .wrongCheckpoints, .bogusState: "lies"
+    case .wrongVotes: "lies digest prepare commit"
+    case .usurp: "pretends primary"
+    case .repeatVotes: "twice double floods"
+    case .withhold: "selective some"
+    case .slow: "just under timeout"
+    case .secondProposal: "same"
+    case .repeatRequest: "same two sequence numbers"
+    case .omitInNewView: "drops leaves lie"
+    case .inventRequest, .wrongDigest: "tampers alters forge"
+    default: ""
+    }
+  }
+}

@@ -1,0 +1,176 @@
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The items that change the protocol itself: its rules, and the cluster's size and settings.
+extension MenuCatalogue {
+  private static let tooShortTimeout: String = "100ms"
+
+  var ruleItems: [MenuItem] {
+    let settings: Settings = world.settings
+    let rules: [Rule] = Rule.allCases.filter {
+      $0.reasonCannotBeDisabled(in: settings.protocol) == nil
+    }
+    let questions: [(rule: Rule, title: String, keywords: String)] = ruleQuestions.filter {
+      rules.contains($0.rule)
+    }
+    return (questions.map(\.rule) + rules).uniqued().map { rule in
+      let isOff: Bool = world.rulesOff.contains(rule)
+      let question: (rule: Rule, title: String, keywords: String)? = questions.first {
+        $0.rule == rule
+      }
+      // The demo of a rule that several protocols share runs PBFT.
+      let demoPath: String? =
+        isOff || settings.protocol != .pbft && rule.applies(to: .pbft)
+        ? nil : context.ruleDemoPaths[rule.name]
+      let title: String =
+        isOff
+        ? "enable the rule \(rule.name) again"
+        : question?.title ?? "without the rule \"\(rule.title(under: settings))\""
+      var entry: MenuItem = item(
+        isOff ? "a rule on" : "a rule off",
+        "\(title)", [.rule(rule, isOn: isOff)],
+        isRepair: isOff,
+        words:
+          "\(rule.name) no disable \(question == nil ? "" : "without") \(question?.keywords ?? "")",
+        "\(isOff ? "Enables" : "Disables") the rule \(rule.name): \(rule.sentence(under: settings))"
+      )
+      if question == nil, !isOff { entry.titleKind = .missingRule }
+      if entry.situation == nil { entry.demoPath = demoPath }
+      if [.quorum, .majority, .authentic, .committed].contains(rule) {
+        entry.prominence = .featured
+      } else if question == nil, !isOff {
+        entry.prominence = rule.feature?.isOn(in: settings) == false ? .featureOff : .specialised
+      }
+      return entry
+    }
+  }
+
+  /// The rules that learners ask about most, in their words.
+  private var ruleQuestions: [(rule: Rule, title: String, keywords: String)] {
+    let smaller: String =
+      "a quorum is \(world.cluster.quorum - 1) instead of \(world.cluster.quorum)"
+    return [
+      (.quorum, smaller, "f+1 2f smaller size majority"), (.majority, smaller, "smaller size"),
+      (.authentic, "nobody verifies signatures", "signatures unsigned authentication cryptography"),
+      (.committed, "there is no commit phase", "skip only two phases"),
+      (.prepared, "one PREPARE fewer is enough", "skip phase"),
+      (.replyQuorum, "the client accepts a single reply", "one first trusts"),
+      (.clusterSize, "3 replicas try to tolerate one fault", "three only 2f+1 3f"),
+      (.backOff, "the timeout does not double", "exponential backoff fixed"),
+      (.timeout, "backups never time out", "view change"),
+      (.rebroadcast, "the client never resends its request", "retransmits retry"),
+      (.relayRequest, "backups do not forward requests", "never"),
+      (.exactlyOnce, "a request may be executed again", "timestamps"),
+      (.executeInOrder, "execution does not wait for earlier numbers", "execute"),
+      (.stateTransfer, "there is no state transfer", ""),
+      (.nullRequest, "there are no null requests", ""),
+      (.withinWatermarks, "there are no watermarks", ""),
+      (
+        .primaryVotes, "a replica waits for one more PREPARE",
+        "unanimous every everyone 3f+1 larger quorum"
+      ),
+      (.garbageCollection, "no checkpoint ever shortens the log", "never discarded grows"),
+      (.newViewComputed, "backups trust the NEW-VIEW", "verify unchecked"),
+    ]
+  }
+
+  var settingItems: [MenuItem] {
+    let settings: [Setting] = Setting.all(in: world.settings.protocol).filter {
+      $0 != .without && $0 != .faults
+    }
+    return ([.replicas] + settings).uniqued().flatMap { setting in
+      // These two settings have their values only with the MACs that the set-up turns on.
+      var base: Configuration = world.configuration
+      if [.requests, .keyRefresh].contains(setting) { base.settings.usesMACs = true }
+      let current: String = setting.text(in: base)
+      let suggested: [Completion] = values(of: setting).filter { $0.text != current }
+      let typed: [Completion] = typedValue(of: setting).filter { value in
+        !suggested.contains { $0.text == value.text }
+      }
+      return (suggested + typed).map { item(setting, $0) }
+    }
+  }
+
+  private func item(_ setting: Setting, _ value: Completion) -> MenuItem {
+    let title: String? = Self.title(setting, value.text)
+    var entry: MenuItem = MenuItem(
+      title: title ?? "\(setting.keyword)=\(value.text): \(value.explanation)",
+      tag: "a new cluster",
+      keywords: title == nil
+        ? "" : "\(setting.keyword) \(value.explanation) \(Self.settingKeywords[setting] ?? "")",
+      explanation: "\(value.explanation.sentenceCased). This starts a new session.",
+      effect: .setting(setting, value.text), situation: Situation.needed(by: [setting]),
+      prominence: title == nil ? .specialised : .ordinary)
+    if title == nil { entry.titleKind = .settings("\(setting.keyword)=\(value.text)") }
+    if setting == .replicas, let count = Int(value.text) { entry.titleKind = .replicaCount(count) }
+    switch (setting, value.text) {
+    case (.replicas, "7"): entry.prominence = .featured
+    case (.timeout, Self.tooShortTimeout): entry.situation = nil
+    case (.requests, _), (.keyRefresh, _):
+      if !world.settings.usesMACs { entry.prominence = .featureOff }
+    default: break
+    }
+    return entry
+  }
+
+  private static let settingKeywords: [Setting: String] = [
+    .reads: "fast get", .batch: "many throughput", .clients: "parallel pipeline",
+    .spare: "add membership reconfiguration",
+    .rotate: "regular periodic rotation rotating rotates primary leader every Aardvark",
+  ]
+
+  /// Returns the typed number, time or share, if the setting's values are of that kind.
+  private func typedValue(of setting: Setting) -> [Completion] {
+    guard let text = subject.quantity?.quantityText else { return [] }
+    func unit(_ value: String) -> Character? { value.last.flatMap { $0.isNumber ? nil : $0 } }
+    let isSameKind: Bool = setting.suggestedValues.contains {
+      $0.text.first?.isNumber == true && unit($0.text) == unit(text)
+    }
+    // The entry of the rule `cluster-size` has three replicas.
+    let isTooSmall: Bool = setting == .replicas && text == "3"
+    return isSameKind && !isTooSmall ? [Completion(text, setting.explanation)] : []
+  }
+
+  private func values(of setting: Setting) -> [Completion] {
+    switch setting {
+    case .replicas:
+      let names: [Int: String] = [
+        3: "three", 4: "four", 5: "five", 6: "six", 7: "seven", 10: "ten", 13: "thirteen",
+        16: "sixteen",
+      ]
+      return names.sorted(by: <).filter {
+        $0.key > 3 || world.settings.protocol.toleratesOnlyCrashes
+      }.map {
+        Completion(
+          "\($0.key)",
+          "the cluster's size is \($0.value)"
+            + ($0.key == 16 ? ", the largest here (not 100 or more)" : ""))
+      }
+    case .timeout:
+      return [Completion(Self.tooShortTimeout, "a request takes longer than this")]
+        + setting.suggestedValues
+    default: return setting.suggestedValues
+    }
+  }
+
+  private static func title(_ setting: Setting, _ value: String) -> String? {
+    switch (setting, value) {
+    case (.replicas, _): "\(value) replicas"
+    case (.protocol, _): "the protocol is \(ReplicationProtocol(rawValue: value)?.name ?? value)"
+    case (.checkpointInterval, _): "the checkpoint interval is \(value)"
+    case (.logSize, _): "the log size is \(value)"
+    case (.timeout, tooShortTimeout): "the view-change timeout is too short: \(value)"
+    case (.timeout, _): "the view-change timeout is \(value)"
+    case (.reads, "fast"): "a read-only request is not ordered"
+    case (.batch, "4"): "the primary batches requests"
+    case (.clients, "6"): "many requests run at once"
+    case (.rotate, "off"): nil
+    case (.rotate, _): "the view changes regularly, after \(value)"
+    case (.spare, "1"): "a new replica joins"
+    case (.auth, "macs"): "MACs replace signatures"
+    case (.tentative, "on"): "replicas execute tentatively"
+    default: nil
+    }
+  }
+}

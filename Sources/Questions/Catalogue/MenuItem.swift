@@ -1,0 +1,206 @@
+package import Language
+internal import PBFT
+internal import PromptLanguage
+package import Simulation
+
+/// One line of the What if menu.
+package struct MenuItem: Hashable, Sendable {
+  package enum Effect: Hashable, Sendable {
+    case commands([Command])
+    case messages(MessageFault)
+    /// A new cluster in which one setting has this value.
+    case setting(Setting, String)
+    /// A new cluster as it was typed, and the commands to give in it.
+    case cluster(Configuration, then: [Command])
+    /// Several entries, or one with a timing of its own.
+    case schedule(FaultSchedule)
+    case action(KeyAction)
+    case open(path: String)
+    case toggle(Group)
+  }
+
+  /// What a key does, and an entry offers too.
+  package enum KeyAction: Sendable { case toggleLoad, undo, listFaults, startOver }
+
+  /// The entries that one line of the menu opens.
+  package enum Group: String, Sendable, CaseIterable {
+    case combined = "Several steps at once"
+    case faults = "More faults"
+    case byzantine = "Byzantine behaviour"
+    case clients = "Clients"
+    case reconfiguration = "Reconfiguration"
+    case settings = "Another cluster"
+    case rules = "Rules"
+    case lessons = "Lessons"
+  }
+
+  /// How an item ranks among others that match a search as well.
+  package enum Prominence: Sendable {
+    /// The item is also shown before anything is typed.
+    case featured
+    case ordinary, specialised
+    /// The item is about a feature that this cluster does not use.
+    case featureOff
+  }
+
+  /// A moment at which the fault begins, with the words for it.
+  struct ChosenMoment: Hashable, Sendable {
+    let moment: FaultMoment
+    let words: String
+  }
+
+  /// The fault in force that a line shows.
+  struct Active: Hashable, Sendable {
+    let fault: Command
+    /// The values of the line's fields before the user has changed any.
+    let values: [FieldValue]
+    /// Whether some of the fault's links no longer have it.
+    let isPartial: Bool
+  }
+
+  package var group: Group?
+  /// The words under which a search finds the item.
+  package var title: String
+  /// The line with its fields; nil if the title is all of it.
+  var wording: QuestionSentence?
+  /// Where the catalogue has the item, so that it can be built again with other values.
+  var place: MenuCatalogue.Place?
+  /// How the title fits into a sentence.
+  var titleKind: QuestionPart.Kind = .clause
+  /// The command's name or the kind of item, shown at the right.
+  package let tag: String
+  /// More words under which a search finds the item.
+  var keywords: String = ""
+  package var explanation: String
+  package var effect: Effect
+  package var situation: Situation?
+  /// The scenario that shows why a rule is needed, if no situation does.
+  package var demoPath: String?
+  package var acceptsSetUp: Bool = true
+  /// Whether the user chooses the situation, among `Situation.timings`.
+  package var hasTiming: Bool = false
+  package var prominence: Prominence = .ordinary
+  /// Whether the title is the text that the user has typed.
+  var isTitledAsTyped: Bool = false
+  /// The item's place among the lines that are shown first.
+  package var firstPagePosition: Int?
+  var active: Active?
+  var moment: ChosenMoment?
+  /// Whether the title already says when the fault begins.
+  var hasOwnMoment: Bool = false
+  /// The words for a set-up that was typed, such as " during a view change".
+  var stageWords: String = ""
+  /// Whether the replica is called neither primary nor backup, because that may change before the moment.
+  var omitsRole: Bool = false
+  /// How long the fault lasts; nil if it is not repaired.
+  var period: Duration?
+  /// The cluster that is started for the question; nil for the present one.
+  var newCluster: Configuration?
+  /// Whether the item ends a fault that is in force.
+  var isRepair: Bool = false
+  var endsEveryFault: Bool = false
+  var lateStartReason: String?
+  /// Why the item does not fit a number or a node that was typed.
+  package var refusal: String?
+  /// The typed numbers and nodes that the item has no use for.
+  var unusedOperands: [String] = []
+
+  var isSpecialised: Bool { prominence == .specialised || prominence == .featureOff }
+
+  var featured: MenuItem {
+    var item: MenuItem = self
+    item.prominence = .featured
+    return item
+  }
+
+  var withOwnMoment: MenuItem {
+    var item = self
+    item.hasOwnMoment = true
+    return item
+  }
+
+  func onFirstPage(at position: Int) -> MenuItem {
+    var item = featured
+    item.firstPagePosition = position
+    return item
+  }
+
+  package var isActive: Bool { active != nil }
+  package var isPartlyActive: Bool { active?.isPartial ?? false }
+
+  /// Returns whether the item is the unchanged line of a fault in force, which it then repairs.
+  package func repairsActiveFault(in world: World) -> Bool {
+    active?.values == sentence(in: world).values
+  }
+
+  package var commands: [Command] {
+    if case .commands(let commands) = effect { commands } else { [] }
+  }
+
+  /// The name of the rule, setting or command.
+  var name: String {
+    if case .setting(let setting, _) = effect { return setting.keyword }
+    if case .rule(let rule, _)? = commands.first { return rule.name }
+    if case .action = effect { return tag }
+    return group == .combined || commands.isEmpty ? "" : tag
+  }
+
+  /// Whether the item is a fault or a repair in the current cluster.
+  package var actsOnCluster: Bool {
+    switch effect {
+    case .commands, .messages, .schedule: newCluster == nil
+    case .setting, .cluster, .action, .open, .toggle: false
+    }
+  }
+
+  /// Whether nothing comes before the item's first command, which is then given in the present state.
+  package var startsWithItsCommand: Bool {
+    actsOnCluster && situation == nil && moment == nil && !isActive
+  }
+
+  var isTimed: Bool { moment != nil || period != nil }
+
+  /// Whether the user can choose the moment at which the item begins.
+  var takesMoment: Bool {
+    switch effect {
+    case .commands, .messages: !hasOwnMoment
+    case .schedule, .setting, .cluster, .action, .open, .toggle: false
+    }
+  }
+
+  /// Returns whether the user can choose a time after which all of the item's faults end.
+  func takesPeriod(in world: World) -> Bool {
+    // A command for a message in flight only supports a fault of its link.
+    let faults = commands.filter { !$0.isWorkload && $0.reference == nil }
+    let canAllEnd = !faults.isEmpty && faults.allSatisfy { world.repair(of: $0) != nil }
+    return takesMoment && canAllEnd && situation?.continuesAfterFault != true
+      && !repairsActiveFault(in: world)
+  }
+
+  mutating func changeSetUp(by distance: Int) {
+    guard hasTiming else { return acceptsSetUp.toggle() }
+    situation = Situation.timings.element(distance, after: situation)
+    stageWords = ""
+  }
+}
+
+extension MenuItem {
+  /// Returns the line that opens and closes a group.
+  package static func heading(of group: Group, count: Int) -> MenuItem {
+    MenuItem(
+      title: group.rawValue, tag: "\(count) \(count == 1 ? "entry" : "entries")",
+      explanation: "Enter opens or closes this group. A search also covers closed groups.",
+      effect: .toggle(group))
+  }
+
+  package static func lesson(_ title: String, number: Substring, question: String, path: String)
+    -> MenuItem
+  {
+    MenuItem(
+      group: .lessons, title: title, tag: "lesson \(number)", explanation: question,
+      effect: .open(path: path))
+  }
+
+  /// Returns whether a typed text is the whole title.
+  package func isTitled(_ text: String) -> Bool { title.lowercased() == text.lowercased() }
+}

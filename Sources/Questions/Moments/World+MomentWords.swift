@@ -1,0 +1,72 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import PromptLanguage
+internal import Simulation
+
+/// Says what a moment is, in a clause that can follow "when".
+extension World {
+  /// Returns the words for a moment that has not been found, which name only what it names itself.
+  func words(for moment: FaultMoment) -> String {
+    switch moment.topic {
+    case .letter(let index): words(for: moment, request: DigestShortNames.name(of: index))
+    case .sequence(let n): words(for: moment, request: n.label)
+    case .view, .client, .request, nil: words(for: moment, request: nil)
+    }
+  }
+
+  /// Returns the words for a moment that this state has just reached, with the request's letter.
+  func wordsOnReaching(_ moment: FaultMoment) -> String {
+    guard case .sequence(let n) = moment.topic else { return words(for: moment) }
+    let holders = moment.replica.map { [$0] } ?? correctReplicas
+    let digests = holders.compactMap { progress(of: n, at: $0).digest }.uniqued()
+    let hasOneRequest = digests.count == 1 && sequenceInConflict != n
+    return words(for: moment, request: hasOneRequest ? formatter.name(of: digests[0]) : n.label)
+  }
+
+  private func words(for moment: FaultMoment, request: String?) -> String {
+    let terms = settings.protocol.terms
+    let object = request.map { " " + $0 } ?? ""
+    switch moment.event {
+    case .reached(let phase, let replicas): return "\(subject(replicas)) \(phase.name)\(object)"
+    case .sent(let kind, let sender):
+      let subject = subject(sender.map(FaultMoment.Replicas.one) ?? .any)
+      if kind == settings.protocol.proposalKind { return "\(subject) proposed\(object)" }
+      let article = kind == newViewKind ? "the" : "its"
+      return "\(subject) sent \(article) \(kind.rawValue)\(request.map { " for " + $0 } ?? "")"
+    case .backupsTimedOut: return "the \(terms.backup)s have timed out"
+    case .enteredView(let replicas):
+      guard case .view(let view) = moment.topic else {
+        return "\(subject(replicas)) entered the next \(terms.view)"
+      }
+      return "\(subject(replicas)) entered \(formatter.label(view))"
+    case .stableCheckpoint(let replicas):
+      let place = replicas == .all ? " at every replica" : replicas.named.map { " at \($0)" } ?? ""
+      guard case .sequence(let n) = moment.topic else { return "a checkpoint is stable" + place }
+      return "checkpoint \(n.number) is stable" + place
+    case .result: return "\(client(of: moment)?.description ?? "the client") has a result"
+    case .requestResent:
+      return "\(client(of: moment)?.description ?? "the client") has resent the request"
+    case .timePassed(let time): return "\(time.textInLargestUnit) has passed"
+    }
+  }
+
+  private func client(of moment: FaultMoment) -> ClientID? {
+    switch moment.topic {
+    case .client(let id): id
+    case .request(let name): name.client
+    case .sequence, .letter, .view, nil: nil
+    }
+  }
+
+  private func subject(_ replicas: FaultMoment.Replicas) -> String {
+    switch replicas {
+    case .one(let id): "\(id) has"
+    case .only(let id): "only \(id) has"
+    case .any: "a replica has"
+    case .all:
+      correctReplicas.count == cluster.replicaCount ? "all have" : "all correct replicas have"
+    }
+  }
+}

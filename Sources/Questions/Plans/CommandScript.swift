@@ -1,0 +1,160 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import PromptLanguage
+package import Simulation
+
+/// Builds a list of commands, and tries each on a copy of the simulation.
+package struct CommandScript {
+  package private(set) var world: World
+  package private(set) var commands: [Command] = []
+  private var ownCommands: [Command] = []
+  /// Why the first rejected command was rejected.
+  package private(set) var error: CommandError?
+
+  private var earlierFaults: [NetworkFault]
+
+  private static let maxRequests: Int = 1_000
+
+  package init(_ world: World) {
+    (self.world, earlierFaults) = (world, world.networkFaults)
+    self.world.useSignatureScheme(.ideal)
+  }
+
+  var primary: ReplicaID { world.currentPrimary ?? ReplicaID(0) }
+
+  /// Returns the events that the commands cause at once.
+  @discardableResult
+  package mutating func add(_ newCommands: [Command]) -> [TraceEvent] {
+    commands += newCommands
+    return newCommands.flatMap { command in
+      do throws(CommandError) {
+        try checkLength(of: command)
+        return try world.perform(command)
+      } catch {
+        self.error = self.error ?? error
+        return []
+      }
+    }
+  }
+
+  /// Rejects a long run, because the menu tries it after every key and cannot be interrupted.
+  private func checkLength(of command: Command) throws(CommandError) {
+    let (duration, goal): (Duration, Condition?)
+    switch command {
+    case .run(let time): (duration, goal) = (time, nil)
+    case .runUntil(let condition, let limit?): (duration, goal) = (limit, condition)
+    default: return
+    }
+    if let goal { try world.validate(goal) }
+    var copy: World = world
+    for _ in 0..<10 * world.trialStepLimit {
+      guard let due = copy.nextEvent?.due, due <= world.now + duration, goal.map(copy.holds) != true
+      else { return }
+      _ = try copy.perform(.step)
+    }
+    throw CommandError(
+      "`\(command.text)` has too many events for the menu", help: "give the commands at the prompt")
+  }
+
+  /// Adds the commands that the question is about, with any that bring a situation about.
+  mutating func ask(_ fault: [Command], in situation: Situation? = nil) {
+    ownCommands += fault.allSatisfy(\.isWorkload) ? fault : fault.filter { !$0.isWorkload }
+    if let situation { situation.setUp(fault, in: &self) } else { add(fault) }
+  }
+
+  func question(_ parts: [QuestionPart]) -> PlannedQuestion {
+    PlannedQuestion(
+      parts: parts, commands: commands,
+      ownIndices: Set(commands.indices.filter { ownCommands.contains(commands[$0]) }))
+  }
+
+  /// Adds the commands of a template of the prompt, such as `crash $primary;run 1s`.
+  mutating func add(template: String) {
+    let context: PromptContext = PromptContext(world)
+    for line in context.expand(template) {
+      do throws(LanguageError) { add([try Command(parsing: line, in: context.vocabulary)]) } catch {
+        self.error = self.error ?? CommandError(error.message)
+      }
+    }
+  }
+
+  /// Heals links, and restores the faults that they had before the script.
+  mutating func heal(_ patterns: [LinkPattern?]) {
+    add(patterns.map(Command.heal))
+    let remaining: [NetworkFault] = world.networkFaults
+    add(earlierFaults.filter { !remaining.contains($0) }.map(\.command))
+  }
+
+  /// Ends faults, and restores any other that the same commands end.
+  ///
+  /// Set `isAsked` if the repair is what the question is about.
+  mutating func repair(_ faults: [Command], isAsked: Bool = false) {
+    let before = world
+    let repairs = faults.compactMap(before.repair).uniqued()
+    if isAsked { ask(repairs) } else { add(repairs) }
+    earlierFaults.removeAll { faults.contains($0.command) }
+    let remaining = world.faultsInForce
+    let lost = before.faultsInForce.filter {
+      !faults.contains($0.command) && !remaining.contains($0)
+    }
+    add(lost.flatMap { $0.commandsToRestore(in: before) })
+  }
+
+  /// Returns how long it takes until a step passes the test; nil if none does in a short trial.
+  func time(until isReached: (World, [TraceEvent]) -> Bool) -> Duration? {
+    var copy: World = world
+    for _ in 0..<world.trialStepLimit {
+      guard let events = try? copy.perform(.step) else { return nil }
+      if isReached(copy, events) {
+        return .milliseconds((copy.now.microseconds - world.now.microseconds) / 1_000 + 1)
+      }
+    }
+    return nil
+  }
+
+  /// Adds a `run` command that lasts until the state passes the test, if that happens.
+  @discardableResult
+  mutating func run(until isReached: (World) -> Bool) -> [TraceEvent] {
+    guard !isReached(world), let duration = time(until: { world, _ in isReached(world) }) else {
+      return []
+    }
+    return add([.run(duration)])
+  }
+
+  /// Adds a `run` command that lasts until this time, unless that has passed.
+  mutating func run(to time: Instant) {
+    guard time > world.now else { return }
+    add([.run(Duration(microseconds: time.microseconds - world.now.microseconds))])
+  }
+
+  mutating func finishRequests() {
+    run { $0.clients.allSatisfy { $0.outstandingRequest == nil } }
+  }
+
+  /// Makes a client, by default the first, send requests until this sequence number will be used.
+  mutating func request(upTo n: Int, from client: ClientID? = nil) {
+    let count: Int = min(max(n - plannedSequence, 0), Self.maxRequests)
+    add(world.newRequests(of: Array(repeating: client ?? world.clients[0].id, count: count)))
+  }
+
+  /// Sends a request, unless one is yet to be proposed.
+  mutating func ensureRequest() { request(upTo: world.lastSequence.number + 1) }
+
+  /// The first checkpoint that the present requests do not reach.
+  var nextCheckpoint: Int {
+    (plannedSequence / world.settings.checkpointInterval + 1) * world.settings.checkpointInterval
+  }
+
+  private var plannedSequence: Int {
+    world.clients.reduce(world.lastSequence.number) { n, client in
+      n + client.queue.count
+        + client.unansweredRequests.count { world.proposedDigest(of: $0) == nil }
+    }
+  }
+}
+
+extension World {
+  /// The most steps that the menu runs on a copy while it waits for something.
+  var trialStepLimit: Int { 1_000 + 30 * cluster.replicaCount * cluster.replicaCount }
+}

@@ -1,0 +1,242 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import PromptLanguage
+internal import Scenarios
+package import Simulation
+
+/// Works out what choosing an item does, by trying it on a copy of the simulation.
+extension MenuItem {
+  /// Where a question is asked.
+  package enum Destination: Hashable, Sendable {
+    case thisSession
+    case file(path: String)
+    case newSession(NewSession)
+  }
+
+  package struct Plan: Sendable {
+    package var question: PlannedQuestion = PlannedQuestion()
+    package var destination: Destination = .thisSession
+    /// The line for the prompt that opens the other session.
+    package var opening: String?
+    /// What the menu offers to do besides; nil if nothing is needed.
+    package var setUp: String?
+    /// When the later faults of a schedule happen.
+    package var timing: String?
+    package var problem: String?
+
+    package var commands: [Command] { question.commands }
+    package var lines: [String] { [opening].compactMap(\.self) + commands.map(\.text) }
+
+    /// The lines in short.
+    package var summary: String {
+      [opening ?? "", commands.summary].filter { !$0.isEmpty }.joined(separator: "; ")
+    }
+  }
+
+  static let noEffectRemark: String = "no effect here: a trial run has the same messages without it"
+
+  package func plan(in context: QuestionContext) -> Plan {
+    if let refusal { return Plan(problem: refusal) }
+    if let newCluster { return plan(inNewCluster: newCluster) }
+    let current: Configuration = context.world.configuration
+    switch effect {
+    case .toggle, .action: return Plan()
+    case .open(let path):
+      return Plan(destination: .file(path: path), opening: FileCommand.open(path).text)
+    case .setting(let setting, let value):
+      return plan(["\(setting.keyword)=\(value)"], on: current, about: [setting], then: [])
+    case .cluster(let cluster, let commands):
+      return plan([], on: cluster, about: cluster.changedSettings(since: current), then: commands)
+    case .commands, .messages, .schedule:
+      // A set-up or a trial would solve part of an exercise.
+      var plan: Plan = context.countsCommands ? plan(with: nil, context) : planWithSetUp(context)
+      // With logs that were set up by hand, the user's next steps decide what a fault does.
+      let isPredictable: Bool = !context.countsCommands && !context.hasLogsSetUpByHand
+      let isIdle: Bool =
+        isPredictable && plan.problem == nil && lateStartReason == nil
+        && Self.changesNothing(plan.question, in: context.world)
+      plan.question.remark =
+        isIdle ? Self.noEffectRemark : lateStartReason.map { "starts later: \($0)" }
+      return plan
+    }
+  }
+
+  private func plan(inNewCluster cluster: Configuration) -> Plan {
+    var item = self
+    item.newCluster = nil
+    // A rule's demo, or a cluster with the rule's feature, would not have this size.
+    item.demoPath = nil
+    item.prominence = .ordinary
+    var plan = item.plan(in: QuestionContext(newCluster: cluster))
+    plan.question.parts.insert(QuestionPart([.replicas], of: cluster), at: 0)
+    plan.question.settings = [.replicas]
+    plan.destination = .newSession(.cluster(cluster, plan.question))
+    plan.opening = "set \(cluster.text(of: [.replicas]))"
+    return plan
+  }
+
+  private func planWithSetUp(_ context: QuestionContext) -> Plan {
+    let world: World = context.world
+    if hasTiming {
+      var timed: Plan = plan(with: situation, context)
+      timed.setUp = situation?.title(in: world) ?? "none"
+      return timed
+    }
+    let situation: Situation? = neededSituation(in: world)
+    var bare: Plan = plan(with: nil, context)
+    var full: Plan = bare
+    if situation != nil, !isTimed, prominence == .featureOff,
+      case .rule(let rule, _)? = commands.first,
+      let feature = rule.requiredSettingsText
+    {
+      full = plan(
+        [feature, "without=\(rule.name)"], on: world.configuration, about: [.without], then: [])
+    } else if let situation {
+      full = plan(with: situation, context)
+      guard full.commands != bare.commands, full.problem == nil else { return bare }
+      full.setUp = situation.title(in: world)
+    } else if let demoPath, !isTimed {
+      full = Plan(
+        destination: .newSession(.demo(path: demoPath, QuestionPart(title, titleKind))),
+        opening: FileCommand.open(demoPath).text, setUp: "open the rule's demo")
+    }
+    bare.setUp = full.setUp
+    return acceptsSetUp ? full : bare
+  }
+
+  private func plan(with situation: Situation?, _ context: QuestionContext) -> Plan {
+    var script: CommandScript = CommandScript(context.world)
+    var problem: String?
+    var timings: [String] = []
+    do throws(CommandError) {
+      timings = try add(to: &script, with: situation, in: context)
+    } catch { problem = error.description }
+    if let assignment = context.assignment {
+      problem = script.commands.lazy.compactMap(assignment.rejectionReason).first ?? problem
+    }
+    if script.commands.isEmpty, problem == nil { problem = "this needs its set-up" }
+    return Plan(
+      question: script.question(questionParts(in: onset(in: context))),
+      timing: timings.isEmpty ? nil : timings.joined(separator: " "),
+      problem: script.error?.description ?? problem)
+  }
+
+  /// Returns the state in which the fault begins, on which its words may depend.
+  private func onset(in context: QuestionContext) -> World {
+    let finder = MomentFinder(context.world, in: context)
+    return moment.flatMap { try? finder.find($0.moment).world } ?? context.world
+  }
+
+  func neededSituation(in world: World) -> Situation? {
+    guard !isActive else { return nil }
+    let usual =
+      if case .messages(let fault) = effect { fault.situation(in: world) } else { situation }
+    return moment == nil ? usual : usual?.atMoment
+  }
+
+  /// Adds the item's commands to a script, and returns the sentences on the timing of a schedule.
+  private func add(
+    to script: inout CommandScript, with situation: Situation?, in context: QuestionContext
+  )
+    throws(CommandError) -> [String]
+  {
+    if case .schedule(let schedule) = effect {
+      return try schedule.add(to: &script, withSetUps: !context.countsCommands, in: context)
+    }
+    guard isTimed else {
+      try addFault(to: &script, with: situation, in: context)
+      return []
+    }
+    let schedule = FaultSchedule(parts: [FaultSchedule.Part(item: self)])
+    return try schedule.add(to: &script, withSetUps: situation != nil, in: context)
+  }
+
+  /// Adds the commands that begin the fault now, or that change or repair the one in force.
+  func addFault(
+    to script: inout CommandScript, with situation: Situation?, in context: QuestionContext
+  )
+    throws(CommandError)
+  {
+    guard let old = active?.fault else {
+      return try addNewFault(to: &script, with: situation, in: context)
+    }
+    guard !repairsActiveFault(in: script.world) else { return script.repair([old], isAsked: true) }
+    // A new delay on the same links replaces the old one, but a crash of another replica does not.
+    var replaced = script
+    try addNewFault(to: &replaced, with: nil, in: context)
+    if replaced.error == nil, !replaced.world.faultsInForce.contains(where: { $0.command == old }) {
+      script = replaced
+      return
+    }
+    script.repair([old])
+    try addNewFault(to: &script, with: nil, in: context)
+  }
+
+  private func addNewFault(
+    to script: inout CommandScript, with situation: Situation?, in context: QuestionContext
+  )
+    throws(CommandError)
+  {
+    guard case .messages(let fault) = effect else { return script.ask(commands, in: situation) }
+    guard fault.add(to: &script, with: situation, countsCommands: context.countsCommands) else {
+      throw CommandError("no such message is about to be sent")
+    }
+  }
+
+  /// Plans a new cluster, without the set-up if that does not fit the settings.
+  private func plan(
+    _ assignments: [String], on base: Configuration, about settings: [Setting],
+    then commands: [Command]
+  ) -> Plan {
+    func plan(_ others: [String], _ situation: Situation?) -> Plan {
+      let text: String = (assignments + others).joined(separator: " ")
+      do throws(LanguageError) {
+        let cluster: Configuration =
+          text.isEmpty ? base : try Configuration(parsing: text, base: base)
+        var script: CommandScript = CommandScript(World(forQuestionIn: cluster))
+        script.ask(commands, in: situation)
+        var question: PlannedQuestion = script.question(
+          questionParts(for: cluster, settings, commands))
+        question.settings = settings
+        if Self.changesNothing(question, in: cluster) { question.remark = Self.noEffectRemark }
+        return Plan(
+          question: question, destination: .newSession(.cluster(cluster, question)),
+          opening: assignments.isEmpty ? PromptCommand.file(.world(cluster)).text : "set \(text)",
+          problem: script.error?.description)
+      } catch { return Plan(problem: error.message) }
+    }
+    guard let situation else { return plan([], nil) }
+    let others: [String] = Situation.otherSettings(for: settings, in: base)
+    let full: Plan = plan(others, situation)
+    if full.problem != nil, case let bare = plan([], nil) {
+      return bare.problem == nil ? bare : full
+    }
+    var chosen: Plan = acceptsSetUp ? full : plan([], nil)
+    if !full.commands.isEmpty || !others.isEmpty {
+      chosen.setUp = (others + [situation.title(in: World(forQuestionIn: base))]).joined(
+        separator: ", ")
+    }
+    return chosen
+  }
+
+  private static func changesNothing(_ question: PlannedQuestion, in world: World) -> Bool {
+    guard !question.ownIndices.isEmpty else { return false }
+    let client: ClientID? = question.ownCommands.compactMap(\.affectedClient).first
+    // The outcome sends a request too, if none is waiting.
+    let request: [Command] =
+      world.hasWaitingRequest(of: client) && question.setUp.isEmpty
+      ? [] : world.newRequests(of: [client ?? world.clients[0].id])
+    return EffectTrial(question.commands + request, in: world).matches(
+      EffectTrial(question.setUp + request, in: world), within: world.trialStepLimit)
+  }
+
+  private static func changesNothing(_ question: PlannedQuestion, in cluster: Configuration) -> Bool
+  {
+    guard let defaults = cluster.resetting(question.settings) else { return false }
+    let world: World = World(forQuestionIn: cluster)
+    return EffectTrial(question.commands, in: world).matches(
+      EffectTrial(question.commands, in: World(forQuestionIn: defaults)),
+      within: world.trialStepLimit)
+  }
+}
