@@ -164,9 +164,9 @@ extension MessageDiagramLog {
       var outages: [MessageDiagram.Outage] = wasDown ? [.init(node: .replica(id), start: nil)] : []
       for event in events {
         if event.kind == .crash(id) {
-          outages.append(.init(node: .replica(id), start: event.time))
+          outages.append(.init(node: .replica(id), start: event))
         } else if let last = outages.indices.last, outages[last].end == nil {
-          outages[last].end = event.time
+          outages[last].end = event
         }
       }
       return outages

@@ -48,6 +48,17 @@ import Testing
     }
   }
 
+  @Test(arguments: [("run until alice sent REQUEST >= 2", true), ("run 900ms", false)])
+  func `a crash is drawn on its side of a timeout, even at the same time`(
+    run: String, isAfterTimeout: Bool
+  ) throws {
+    let driver = try ScreenDriver("", "cut alice>R0; drop #1", run, "crash R2", "run 200ms")
+    let diagram = driver.model.shownDiagram
+    let outage = diagram.span(of: try #require(diagram.outages.first), on: .phases)
+    let resend = try #require(diagram.columns.firstIndex { $0.content == .resend })
+    #expect((outage.lowerBound >= diagram.span(ofColumn: resend).lowerBound) == isAfterTimeout)
+  }
+
   @Test func `it says what a Byzantine replica or a large cluster leaves out`() throws {
     var (small, large) = (try ScreenDriver(""), try ScreenDriver("n=7"))
     small.type("eZZZ")
