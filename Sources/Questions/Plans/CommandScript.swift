@@ -11,6 +11,8 @@ package struct CommandScript {
   private var ownCommands: [Command] = []
   /// Why the first rejected command was rejected.
   package private(set) var error: CommandError?
+  /// A warning that the set-up does less than its title says.
+  var remark: String?
 
   private var earlierFaults: [NetworkFault]
 
@@ -32,7 +34,7 @@ package struct CommandScript {
         try checkLength(of: command)
         return try world.perform(command)
       } catch {
-        self.error = self.error ?? error
+        reject(error)
         return []
       }
     }
@@ -64,17 +66,22 @@ package struct CommandScript {
   }
 
   func question(_ parts: [QuestionPart]) -> PlannedQuestion {
-    PlannedQuestion(
+    var question = PlannedQuestion(
       parts: parts, commands: commands,
       ownIndices: Set(commands.indices.filter { ownCommands.contains(commands[$0]) }))
+    question.remark = remark
+    return question
   }
+
+  /// Records why the question cannot be asked, unless there is an earlier reason.
+  mutating func reject(_ reason: CommandError) { error = error ?? reason }
 
   /// Adds the commands of a template of the prompt, such as `crash $primary;run 1s`.
   mutating func add(template: String) {
     let context: PromptContext = PromptContext(world)
     for line in context.expand(template) {
       do throws(LanguageError) { add([try Command(parsing: line, in: context.vocabulary)]) } catch {
-        self.error = self.error ?? CommandError(error.message)
+        reject(CommandError(error.message))
       }
     }
   }

@@ -56,8 +56,8 @@ extension MenuItem {
       let isIdle: Bool =
         isPredictable && plan.problem == nil && lateStartReason == nil
         && Self.changesNothing(plan.question, in: context.world)
-      plan.question.remark =
-        isIdle ? Self.noEffectRemark : lateStartReason.map { "starts later: \($0)" }
+      if isIdle { plan.question.remark = Self.noEffectRemark }
+      if let lateStartReason { plan.question.remark = "starts later: \(lateStartReason)" }
       return plan
     }
   }
@@ -94,7 +94,10 @@ extension MenuItem {
         [feature, "without=\(rule.name)"], on: world.configuration, about: [.without], then: [])
     } else if let situation {
       full = plan(with: situation, context)
-      guard full.commands != bare.commands, full.problem == nil else { return bare }
+      let isUseful = full.commands != bare.commands && full.problem == nil
+      // The line names this moment, so the fault must not silently begin without it.
+      let lacksMoment = situation.isMoment && full.problem != nil
+      guard isUseful || lacksMoment else { return bare }
       full.setUp = situation.title(in: world)
     } else if let demoPath, !isTimed {
       full = Plan(

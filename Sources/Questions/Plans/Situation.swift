@@ -82,7 +82,7 @@ package enum Situation: Hashable, Sendable {
     case .alteredMessage(let id): "alter the digest in a message from \(id)"
     case .lostCheckpoints: "lose the CHECKPOINTs, and fill the log"
     case .lines(let title, _): title
-    case .preparedRequest: "let every replica vote for a request first"
+    case .preparedRequest: "let the replicas vote for a request first"
     case .answeredRequest: "let a request finish first"
     case .proposal: "let the \(primary) propose a request first"
     case .crashAfterProposal: "crash the \(primary) once it has proposed a request"
@@ -156,46 +156,58 @@ package enum Situation: Hashable, Sendable {
     }
   }
 
+  /// Adds the commands that come before the fault.
   private func prepare(_ script: inout CommandScript) {
     switch self {
     case .preparedRequest:
       script.ensureRequest()
-      let n: SequenceNumber = script.world.lastSequence.next
-      let phases: [Milestone] = Milestone.all(in: script.world.settings.protocol)
-      let phase: Milestone = phases.contains(.prepared) ? .prepared : phases[0]
-      script.run { world in world.correctReplicas.allSatisfy { world.hasReached(phase, n, at: $0) }
-      }
+      if !script.runUntilVotes() { reportMissing("no request gets enough votes", to: &script) }
     case .startedViewChange:
       let view: View = script.world.clusterView.view
       guard !script.world.clusterView.isChanging else { return }
       replacePrimary(&script)
-      script.run { $0.highestViews.requested > view }
-    case .answeredRequest:
-      script.ensureRequest()
-      script.finishRequests()
+      if !script.runUntilViewChange(from: view) {
+        reportMissing("no replica times out", to: &script)
+      }
+    case .answeredRequest: executeRequest(&script)
     case .proposal:
       script.ensureRequest()
-      let last: SequenceNumber = script.world.lastSequence
-      script.run { $0.lastSequence > last }
+      if !script.runUntilProposal() { reportMissing("no request is proposed", to: &script) }
     case .crashAfterRequest(let id) where !script.world.isCrashed(id):
-      script.ensureRequest()
-      script.finishRequests()
+      executeRequest(&script)
       script.add([.crash(id)])
     case .crash(let id) where !script.world.isCrashed(id):
       script.add([.crash(id)])
-      script.ensureRequest()
-      script.finishRequests()
+      executeRequest(&script)
     case .crashNow(let id) where !script.world.isCrashed(id): script.add([.crash(id)])
     case .cutOff(let id):
       script.add([.cut(LinkPattern(from: .replica(id), to: nil, bothWays: true))])
-      script.ensureRequest()
-      script.finishRequests()
+      executeRequest(&script)
     case .pendingRequest(let id) where !script.world.hasWaitingRequest(of: id):
       script.add(script.world.newRequests(of: [id]))
     case .secondRequest(let id):
       Situation.pendingRequest(id).prepare(&script)
-      script.finishRequests()
+      awaitResults(&script)
     default: break
+    }
+  }
+
+  private func executeRequest(_ script: inout CommandScript) {
+    script.ensureRequest()
+    awaitResults(&script)
+  }
+
+  private func awaitResults(_ script: inout CommandScript) {
+    if !script.runUntilResults() { reportMissing("no request finishes", to: &script) }
+  }
+
+  /// A fault whose moment never comes is refused. Any other set-up still has its use, and gets a warning.
+  private func reportMissing(_ stage: String, to script: inout CommandScript) {
+    let reason = "\(stage) in a trial run of the set-up"
+    if isMoment {
+      script.reject(CommandError(reason, help: "choose another moment, or first repair a fault"))
+    } else {
+      script.remark = reason
     }
   }
 
