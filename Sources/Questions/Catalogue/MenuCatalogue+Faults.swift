@@ -34,7 +34,7 @@ extension MenuCatalogue {
         "The replica still receives messages."
       ).onFirstPage(at: 3),
       item(
-        "delay", "the links of \(field(id)) are \(field(delay)) slower",
+        "delay", "the links from \(field(id)) are \(field(delay)) slower",
         [.delay(outgoing, by: delay)],
         words: "slow late",
         "Every new message from the replica arrives later than usual."
@@ -65,9 +65,9 @@ extension MenuCatalogue {
     let isLong = delay > timeout
     return item(
       "slow-links",
-      "the links of \(field(id)) are \(field(delay)) slower\(isLong ? ", more than the timeout" : "")",
+      "the links from \(field(id)) are \(field(delay)) slower\(isLong ? ", more than the timeout" : "")",
       [.delay(LinkPattern(from: .replica(id), to: nil), by: delay)],
-      title: "the links of \(name(id)) are slower than the timeout", words: "delay very",
+      title: "the links from \(name(id)) are slower than the timeout", words: "delay very",
       "The replica is correct, but its messages take longer than \(isLong ? "the others wait" : "usual")."
     )
   }

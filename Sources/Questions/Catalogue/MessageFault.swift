@@ -73,13 +73,21 @@ package struct MessageFault: Hashable, Sendable {
       case .hold: "are held back"
       case .duplicate: "arrive twice"
       }
-    return switch extent {
-    case .once:
-      "All such messages of one round \(effect), but not those that are resent. The cluster runs until they have been sent."
-    case .temporary: "Such messages \(effect) for that time, and then the links are healed."
-    case .always, .inOneView: "Such messages \(effect) until the links are healed."
-    case .atRandom: "Some such messages \(effect) until the links are healed."
-    }
+    let sentence: String =
+      switch extent {
+      case .once:
+        "All such messages of one round \(effect), but not those that are resent. The cluster runs until they have been sent."
+      case .temporary: "Such messages \(effect) for that time, and then the links are healed."
+      case .always, .inOneView: "Such messages \(effect) until the links are healed."
+      case .atRandom: "Some such messages \(effect) until the links are healed."
+      }
+    let affectsCopies = concernsCopiesInFlight && extent != .atRandom
+    return affectsCopies ? sentence : sentence + " Those in flight are not affected."
+  }
+
+  /// False for a fault of whole links, which concerns only later messages, unless it is a short loss.
+  private var concernsCopiesInFlight: Bool {
+    kind != nil || extent == .once || extent == .temporary && verb == .lose
   }
 
   /// Adds the fault's commands, and returns false if it is to happen once but no such message is sent.
@@ -143,8 +151,7 @@ package struct MessageFault: Hashable, Sendable {
     let copies: [MessageReference] = world.inFlightMessages(matching: pattern, for: action).map {
       .number($0.id)
     }
-    guard !copies.isEmpty, kind != nil || extent == .once || extent == .temporary && verb == .lose
-    else { return [] }
+    guard !copies.isEmpty, concernsCopiesInFlight else { return [] }
     switch verb {
     case .duplicate: return copies.map(Command.duplicate)
     case .delay:

@@ -61,10 +61,13 @@ package struct QuestionEditor: Sendable {
   package var momentExplanation: String {
     guard let offer else { return "The arrows choose among the moments that this run will reach." }
     let index = offer.moments.firstIndex { $0.moment == item.moment?.moment }
-    let advice = "They are about \(offer.replica); a digit chooses another replica."
-    guard let index else { return "There are \(offer.moments.count + 1) moments. " + advice }
-    return "Moment \(index + 2) of \(offer.moments.count + 1). "
-      + (offer.moments[index].remark ?? advice)
+    let count = offer.moments.count + 1
+    guard let index else {
+      return
+        "There are \(count) moments. They are about \(offer.replica); a digit chooses another replica."
+    }
+    return (["Moment \(index + 2) of \(count)."] + offer.moments[index].remarks).joined(
+      separator: " ")
   }
 
   /// Nil if the field takes no digits.

@@ -24,12 +24,22 @@ final class FoundMoment: Sendable {
 }
 
 extension FoundMoment {
+  /// Sentences that say how the moment comes about.
+  var remarks: [String] {
+    let needsRequests = commands.contains(where: \.isWorkload)
+    let workload = needsRequests ? "A client first sends what leads there." : nil
+    return [workload, remarkOnEvent].compactMap(\.self)
+  }
+
   /// Says what the menu does to get there, or what has been sent by then and so escapes a fault of its sender.
-  var remark: String? {
+  private var remarkOnEvent: String? {
     if moment.isArranged, let id = moment.replica {
       return "`advance` delivers only the messages that \(id) needs."
     }
     guard moment.delay == nil else { return "Digits change the time." }
+    if case .stableCheckpoint(.any) = moment.event {
+      return "The fault begins once it is stable at the first replica."
+    }
     let sent = world.inFlight.filter { $0.sent == world.now }.sorted { $0.id < $1.id }
     guard let sender = sent.last?.from else { return nil }
     let kinds = sent.filter { $0.from == sender }.map(\.message.kind.rawValue).uniqued()

@@ -185,7 +185,7 @@ extension WhatIfWindow {
   }
 
   private func explanation(_ editor: QuestionEditor) -> String {
-    if field == .item(.when) { return editor.momentExplanation }
+    if chosenField == .item(.when) { return editor.momentExplanation }
     if editor.repairsActiveFault {
       return "Enter repairs this fault. To change it instead, change a field."
     }

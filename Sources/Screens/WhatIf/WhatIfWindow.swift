@@ -24,7 +24,7 @@ struct WhatIfWindow: ListWindow {
   /// The selected item with its fields.
   @CopyOnWrite private(set) var editor: QuestionEditor?
   /// The field that the user has moved to or changed.
-  private var chosenField: Field?
+  private(set) var chosenField: Field?
   /// What has been typed into that field.
   private var entry: FieldEntry = FieldEntry()
   private let selection: SelectedItem

@@ -30,7 +30,7 @@ import Testing
     ("twin R3 R0 | R1 R2", "backup R3 runs as two copies"),
     ("misbehave bob slow 2s", "client bob sends 2 s late"),
     ("cut R3<>*", "backup R3 is cut off"), ("cut R1<>R2", "the link between R1 and R2 breaks"),
-    ("delay R2>* 3s", "the links of backup R2 are 3 s slower"),
+    ("delay R2>* 3s", "the links from backup R2 are 3 s slower"),
     ("lose COMMIT R1>R2 20%", "lose COMMITs from R1 to R2 20% at random"),
     ("cut NEW-VIEW *>* v3", "lose NEW-VIEWs from anyone to anyone in view 3"),
     ("hold alice<>R0", "hold messages from alice to R0 and back always"),

@@ -29,7 +29,7 @@ import Testing
   ) throws {
     var driver = try ScreenDriver("")
     try driver.ask("b")
-    try driver.select("the links of")
+    try driver.select("the links from")
     try driver.focus(on: .field(.time))
     try driver.ask(typed)
     #expect(driver.plannedLines == "delay R0>* \(time)" && driver.menu?.filter.isEmpty == true)
@@ -126,6 +126,16 @@ import Testing
     }
     // This entry is about the primary, whichever replica that is.
     #expect(fixed.map(\.text) == ["the primary R0 is cut off, and comes back later"])
+  }
+
+  @Test func `the general line says when it spares the messages in flight`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("b")
+    try driver.select("lose ")
+    try driver.choose("alice", in: .field(.messages(.sender)))
+    #expect(driver.plannedLines == "cut alice>*" && driver.shows("Those in flight"))
+    try driver.choose("REQUESTs", in: .field(.messages(.kind)))
+    #expect(driver.plannedLines?.contains("drop") == true && !driver.shows("Those in flight"))
   }
 
   @Test func `a colon edits all the commands`() throws {

@@ -70,6 +70,23 @@ import Testing
     #expect(driver.shows("The fault begins just after R1 has sent REPLY."))
   }
 
+  @Test func `it explains the requests and the replica of a stable checkpoint`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("b")
+    try driver.choose("checkpoint 5 is stable", in: .when)
+    #expect(driver.shows("A client first sends what leads there."))
+    #expect(driver.shows("at the first replica.") && !driver.shows("about R1"), "\(driver.text)")
+  }
+
+  @Test func `a line keeps its own explanation until the field is used`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("b")
+    try driver.select("two replicas crash")
+    #expect(driver.menu?.field == .item(.when) && !driver.shows("among the moments"))
+    try driver.focus(on: .when)
+    #expect(driver.shows("among the moments"))
+  }
+
   @Test func `digits change the length of a wait`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("b")
