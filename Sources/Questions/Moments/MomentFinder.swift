@@ -27,7 +27,7 @@ extension FoundMoment {
   /// Sentences that say how the moment comes about.
   var remarks: [String] {
     let needsRequests = commands.contains(where: \.isWorkload)
-    let workload = needsRequests ? "A client first sends what leads there." : nil
+    let workload = needsRequests ? "A client first sends more requests." : nil
     return [workload, remarkOnEvent].compactMap(\.self)
   }
 
@@ -38,7 +38,7 @@ extension FoundMoment {
     }
     guard moment.delay == nil else { return "Digits change the time." }
     if case .stableCheckpoint(.any) = moment.event {
-      return "The fault begins once it is stable at the first replica."
+      return "The fault begins once the checkpoint is stable at the first replica."
     }
     let sent = world.inFlight.filter { $0.sent == world.now }.sorted { $0.id < $1.id }
     guard let sender = sent.last?.from else { return nil }

@@ -201,7 +201,9 @@ package enum Situation: Hashable, Sendable {
     if !script.runUntilResults() { reportMissing("no request finishes", to: &script) }
   }
 
-  /// A fault whose moment never comes is refused. Any other set-up still has its use, and gets a warning.
+  /// Refuses a fault whose moment never comes.
+  ///
+  /// Any other set-up still has its use, and only gets a warning.
   private func reportMissing(_ stage: String, to script: inout CommandScript) {
     let reason = "\(stage) in a trial run of the set-up"
     if isMoment {

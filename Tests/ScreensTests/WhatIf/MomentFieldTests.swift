@@ -74,7 +74,7 @@ import Testing
     var driver = try ScreenDriver("")
     try driver.ask("b")
     try driver.choose("checkpoint 5 is stable", in: .when)
-    #expect(driver.shows("A client first sends what leads there."))
+    #expect(driver.shows("A client first sends more requests."))
     #expect(driver.shows("at the first replica.") && !driver.shows("about R1"), "\(driver.text)")
   }
 
