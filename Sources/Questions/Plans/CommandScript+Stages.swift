@@ -27,7 +27,7 @@ extension CommandScript {
 
   /// Runs until no client waits or, if one always does, until the next result.
   mutating func runUntilResults() -> Bool {
-    if reach({ !$0.hasWaitingRequest(of: nil) }) { return true }
+    if finishRequests() { return true }
     let waiting = world.clients.flatMap(\.unansweredRequests)
     return reach { world in
       let stillWaiting = world.clients.flatMap(\.unansweredRequests)
@@ -41,9 +41,6 @@ extension CommandScript {
   }
 
   private mutating func reach(_ isReached: (World) -> Bool) -> Bool {
-    if isReached(world) { return true }
-    guard let duration = time(until: { world, _ in isReached(world) }) else { return false }
-    add([.run(duration)])
-    return true
+    run(until: isReached) != nil
   }
 }

@@ -11,8 +11,8 @@ package struct CommandScript {
   private var ownCommands: [Command] = []
   /// Why the first rejected command was rejected.
   package private(set) var error: CommandError?
-  /// A warning that the set-up does less than its title says.
-  var remark: String?
+  /// A sentence for each stage that a set-up has waited for in vain.
+  var missingStages: [String] = []
 
   private var earlierFaults: [NetworkFault]
 
@@ -69,12 +69,12 @@ package struct CommandScript {
     var question = PlannedQuestion(
       parts: parts, commands: commands,
       ownIndices: Set(commands.indices.filter { ownCommands.contains(commands[$0]) }))
-    question.remark = remark
+    question.remark = missingStages.first
     return question
   }
 
   /// Records why the question cannot be asked, unless there is an earlier reason.
-  mutating func reject(_ reason: CommandError) { error = error ?? reason }
+  private mutating func reject(_ reason: CommandError) { error = error ?? reason }
 
   /// Adds the commands of a template of the prompt, such as `crash $primary;run 1s`.
   mutating func add(template: String) {
@@ -120,12 +120,13 @@ package struct CommandScript {
     return nil
   }
 
-  /// Adds a `run` command that lasts until the state passes the test, if that happens.
+  /// Adds a `run` command that lasts until the state passes the test.
+  ///
+  /// - Returns: The events of the run; nil if no state in a short trial passes.
   @discardableResult
-  mutating func run(until isReached: (World) -> Bool) -> [TraceEvent] {
-    guard !isReached(world), let duration = time(until: { world, _ in isReached(world) }) else {
-      return []
-    }
+  mutating func run(until isReached: (World) -> Bool) -> [TraceEvent]? {
+    if isReached(world) { return [] }
+    guard let duration = time(until: { world, _ in isReached(world) }) else { return nil }
     return add([.run(duration)])
   }
 
@@ -135,9 +136,9 @@ package struct CommandScript {
     add([.run(Duration(microseconds: time.microseconds - world.now.microseconds))])
   }
 
-  mutating func finishRequests() {
-    run { $0.clients.allSatisfy { $0.outstandingRequest == nil } }
-  }
+  /// Runs until no client waits, and returns false if one always does.
+  @discardableResult
+  mutating func finishRequests() -> Bool { run { !$0.hasWaitingRequest(of: nil) } != nil }
 
   /// Makes a client, by default the first, send requests until this sequence number will be used.
   mutating func request(upTo n: Int, from client: ClientID? = nil) {

@@ -95,8 +95,7 @@ extension MenuItem {
     } else if let situation {
       full = plan(with: situation, context)
       let isUseful = full.commands != bare.commands && full.problem == nil
-      // The line names this moment, so the fault must not silently begin without it.
-      let lacksMoment = situation.isMoment && full.problem != nil
+      let lacksMoment = namesMoment(situation) && full.problem != nil
       guard isUseful || lacksMoment else { return bare }
       full.setUp = situation.title(in: world)
     } else if let demoPath, !isTimed {
@@ -181,10 +180,29 @@ extension MenuItem {
   )
     throws(CommandError)
   {
-    guard case .messages(let fault) = effect else { return script.ask(commands, in: situation) }
+    guard case .messages(let fault) = effect else {
+      return try addCommands(to: &script, with: situation)
+    }
     guard fault.add(to: &script, with: situation, countsCommands: context.countsCommands) else {
       throw CommandError("no such message is about to be sent")
     }
+  }
+
+  /// - Throws: `CommandError` if the line names a moment that its set-up does not reach.
+  private func addCommands(to script: inout CommandScript, with situation: Situation?)
+    throws(CommandError)
+  {
+    let earlierCount = script.missingStages.count
+    script.ask(commands, in: situation)
+    guard let situation, namesMoment(situation),
+      let reason = script.missingStages.dropFirst(earlierCount).first
+    else { return }
+    throw CommandError(reason, help: "choose another moment, or first repair a fault")
+  }
+
+  /// Returns whether the words or the field "Set-up" promise that the fault begins in this situation.
+  private func namesMoment(_ situation: Situation) -> Bool {
+    situation.isMoment && (hasTiming || hasOwnMoment || !stageWords.isEmpty)
   }
 
   /// Plans a new cluster, without the set-up if that does not fit the settings.

@@ -201,16 +201,8 @@ package enum Situation: Hashable, Sendable {
     if !script.runUntilResults() { reportMissing("no request finishes", to: &script) }
   }
 
-  /// Refuses a fault whose moment never comes.
-  ///
-  /// Any other set-up still has its use, and only gets a warning.
   private func reportMissing(_ stage: String, to script: inout CommandScript) {
-    let reason = "\(stage) in a trial run of the set-up"
-    if isMoment {
-      script.reject(CommandError(reason, help: "choose another moment, or first repair a fault"))
-    } else {
-      script.remark = reason
-    }
+    script.missingStages.append("\(stage) in a trial run of the set-up")
   }
 
   /// A replica asks one source at first, so the others must not answer before `source` has.
@@ -274,7 +266,7 @@ package enum Situation: Hashable, Sendable {
       [.equivocate(primary, Equivocation(shares: shares, votes: true))] + colluders
         + world.requestsForEquivocation)
     guard let deceived = shares.last else { return }
-    events += script.run { $0.conflictingProposals(of: primary) != nil }
+    events += script.run { $0.conflictingProposals(of: primary) != nil } ?? []
     let victim: Principal = .replica(deceived.replicas[0])
     for case .send(_, .prePrepare(let proposal, _), _, victim, _) in events.map(\.kind) {
       let (view, n, name): (View, SequenceNumber, DigestName) = (

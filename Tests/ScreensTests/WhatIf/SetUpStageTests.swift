@@ -61,6 +61,14 @@ import Testing
     #expect(driver.model.world.faultCount == 2)
   }
 
+  @Test func `is not refused if the line names no moment`() throws {
+    var driver = try ScreenDriver("", "partition R0 R1 | R2 R3")
+    try driver.ask("bevery replica crashes and restarts")
+    #expect(driver.menu?.plan?.problem == nil && driver.shows("no request gets enough votes"))
+    driver.press(.enter)
+    #expect(driver.model.history.end >= 10)
+  }
+
   @Test func `gives a warning if it is no moment`() throws {
     var driver = try ScreenDriver("", "crash R3")
     try driver.ask("b2")
