@@ -105,5 +105,7 @@ package func naturalNumber(_ text: some StringProtocol) -> Int? {
 
 extension Principal {
   /// The replica; nil for a client.
-  var replicaID: ReplicaID? { if case .replica(let replica) = self { replica } else { nil } }
+  package var replicaID: ReplicaID? {
+    if case .replica(let replica) = self { replica } else { nil }
+  }
 }

@@ -34,9 +34,7 @@ extension MenuCatalogue {
   }
 
   static func generalEntry(for fault: Command, in world: World) -> MenuItem? {
-    MessageFault(fault, in: world).map {
-      MenuItem(title: "", tag: "", explanation: "", effect: .messages($0))
-    }
+    MessageFault(fault, in: world).map(MenuItem.general)
   }
 }
 

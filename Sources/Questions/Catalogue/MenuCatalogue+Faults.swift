@@ -40,8 +40,7 @@ extension MenuCatalogue {
         "Every new message from the replica arrives later than usual."
       ).onFirstPage(at: 4),
       verySlowLinksItem,
-      MenuItem(title: "", tag: "", explanation: "", effect: .messages(MessageFault())).onFirstPage(
-        at: 5),
+      MenuItem.general(MessageFault()).onFirstPage(at: 5),
       item(
         "cut", "\(field(id)) is cut off",
         [.cut(LinkPattern(from: .replica(id), to: nil, bothWays: true))],

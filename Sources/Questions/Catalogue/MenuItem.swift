@@ -185,6 +185,11 @@ package struct MenuItem: Hashable, Sendable {
 }
 
 extension MenuItem {
+  /// Returns the general entry, whose words all come from its fault.
+  static func general(_ fault: MessageFault) -> MenuItem {
+    MenuItem(title: "", tag: "", explanation: "", effect: .messages(fault))
+  }
+
   /// Returns the line that opens and closes a group.
   package static func heading(of group: Group, count: Int) -> MenuItem {
     MenuItem(

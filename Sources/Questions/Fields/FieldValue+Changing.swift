@@ -111,10 +111,6 @@ extension FieldValue {
   }
 }
 
-extension Principal {
-  var replicaID: ReplicaID? { if case .replica(let id) = self { id } else { nil } }
-}
-
 extension Duration {
   /// The delays that the arrows offer, in order, with the present one.
   static func delays(with present: Duration) -> [Duration] {

@@ -112,7 +112,7 @@ extension MenuReader {
       giving: description.faults, typedAs: description.faults.summary,
       among: items(about: subject, in: context), Self.explanation)
     if let fault = description.messageFault(in: context.world) {
-      item = MenuItem(title: "", tag: "", explanation: "", effect: .messages(fault))
+      item = .general(fault)
     } else if let situation = description.situation {
       item.situation = situation
       item.stageWords = description.stageWords
