@@ -63,13 +63,12 @@ package struct SizedQuestion: Sendable {
     let introduction = introductions.first { words.starts(with: $0) } ?? []
     let rest = words.dropFirst(introduction.count).filter { $0 != "a" }
     let others = rest.filter { count(in: $0) == nil }
-    let isSize =
-      others == ["n", "="] || others == ["cluster", "of"]
-      || others.count(where: nouns.contains) == 1
-        && others.allSatisfy { nouns.contains($0) || $0 == "cluster" || $0 == "of" }
+    let isFixedPhrase = others == ["n", "="] || others == ["cluster", "of"]
+    let keywords = others.filter { $0 != "cluster" && $0 != "of" }
+    let countsReplicas = keywords.count == 1 && nouns.contains(keywords[0])
     // In "replica 7", the number names a replica.
-    let namesReplica = rest.first.map(nouns.contains) == true
-    guard isSize, !namesReplica, rest.count == others.count + 1,
+    let namesReplica = nouns.contains(rest.first ?? "")
+    guard isFixedPhrase || countsReplicas, !namesReplica, rest.count == others.count + 1,
       let count = rest.compactMap(count(in:)).first
     else { return nil }
     return (count, !introduction.isEmpty || others.first == "n")

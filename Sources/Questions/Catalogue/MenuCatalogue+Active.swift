@@ -28,8 +28,9 @@ extension MenuCatalogue {
     return sections.lazy.flatMap(catalogue.items(in:)).first { item in
       let faults = item.commands.filter(\.isLastingFault)
       let hasFurtherSteps = item.group == .combined && item.situation != nil
-      return item.wording?.values.isEmpty == false && !hasFurtherSteps && faults.count == 1
-        && faults[0].isSameFault(as: fault)
+      let hasFields = item.wording != nil
+      let givesOnlyThisFault = faults.count == 1 && faults[0].isSameFault(as: fault)
+      return hasFields && !hasFurtherSteps && givesOnlyThisFault
     }
   }
 

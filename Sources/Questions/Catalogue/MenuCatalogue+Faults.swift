@@ -8,9 +8,8 @@ internal import Simulation
 extension MenuCatalogue {
   var commonItems: [MenuItem] {
     let outgoing: LinkPattern = LinkPattern(from: .replica(id), to: nil)
-    let (down, delay): (ReplicaID, Duration) = (
-      replicaToRepair(world.isCrashed), typedTime ?? .milliseconds(500)
-    )
+    let down = replicaToRepair(world.isCrashed)
+    let delay = typedTime ?? .milliseconds(500)
     return [
       item(
         "crash", "\(field(id)) crashes", [.crash(id)],

@@ -173,8 +173,8 @@ package struct MenuItem: Hashable, Sendable {
     // A command for a message in flight only supports a fault of its link.
     let faults = commands.filter { !$0.isWorkload && $0.reference == nil }
     let canAllEnd = !faults.isEmpty && faults.allSatisfy { world.repair(of: $0) != nil }
-    return takesMoment && canAllEnd && situation?.continuesAfterFault != true
-      && !repairsActiveFault(in: world)
+    let setUpLetsTimePass = situation?.continuesAfterFault ?? false
+    return takesMoment && canAllEnd && !setUpLetsTimePass && !repairsActiveFault(in: world)
   }
 
   mutating func changeSetUp(by distance: Int) {

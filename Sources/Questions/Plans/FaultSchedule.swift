@@ -75,6 +75,7 @@ package struct FaultSchedule: Hashable, Sendable {
 
 extension FaultSchedule.Part {
   fileprivate var hasOwnTiming: Bool {
-    delay != nil || item.moment != nil || item.situation?.isMoment == true
+    let isTimedBySetUp = item.situation?.isMoment ?? false
+    return delay != nil || item.moment != nil || isTimedBySetUp
   }
 }

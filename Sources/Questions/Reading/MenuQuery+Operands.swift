@@ -150,7 +150,9 @@ extension MenuQuery {
     case .link(let first, let second): (fault.sender, fault.recipients) = (first, .only(second))
     case .message(let kind, let from, let to):
       guard fault.kind == nil || fault.kind == kind else { break }
-      (fault.kind, fault.sender, fault.extent) = (kind, from, .once)
+      fault.kind = kind
+      fault.sender = from
+      fault.extent = .once
       if let to { fault.recipients = .only(to) }
     case .replica, .nothing: break
     }

@@ -106,7 +106,8 @@ extension MenuReader {
   ) -> FaultSchedule.Part {
     var subject: MenuCatalogue.Subject = subject
     if let replica = description.faults.first?.faultyReplica {
-      (subject.replica, subject.isNamed) = (replica, true)
+      subject.replica = replica
+      subject.isNamed = true
     }
     var item: MenuItem = MenuCatalogue(subject, in: context).item(
       giving: description.faults, typedAs: description.faults.summary,
