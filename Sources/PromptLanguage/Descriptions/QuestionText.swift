@@ -28,8 +28,10 @@ package struct QuestionText: Hashable, Sendable {
     "one message in ten": "10% of messages", "+": " + ", "bobs ": "bob s ", "alices ": "alice s ",
     "on purpose": "deliberately",
   ]
-  private static let numbers: [String] = [
+  /// The word for each number, up to the size of the largest cluster.
+  static let numbers: [String] = [
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
+    "eleven", "twelve", "thirteen", "fourteen", "fifteen", "sixteen",
   ]
   private static let pronouns: Set<String> = ["it", "him", "her", "them"]
   private static let wordsForSequence: Set<String> = [

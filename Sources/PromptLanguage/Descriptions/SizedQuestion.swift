@@ -6,10 +6,6 @@ package struct SizedQuestion: Sendable {
   /// The question without the size.
   package let text: String
 
-  private static let numbers: [String] = [
-    "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve", "thirteen",
-    "fourteen", "fifteen", "sixteen",
-  ]
   private static let introductions: [[String]] = [
     "with", "in", "among", "there are", "we have", "the cluster has",
   ].map { $0.split(separator: " ").map(String.init) }
@@ -74,7 +70,8 @@ package struct SizedQuestion: Sendable {
     return (count, !introduction.isEmpty || others.first == "n")
   }
 
+  /// A word for fewer than four is left to the fault, as in "two replicas, R1 and R2, crash".
   private static func count(in word: String) -> Int? {
-    numbers.firstIndex(of: word).map { $0 + 4 } ?? Int(word)
+    QuestionText.numbers.dropFirst(4).firstIndex(of: word) ?? Int(word)
   }
 }
