@@ -64,9 +64,13 @@ import Testing
   @Test func `is not refused if the line names no moment`() throws {
     var driver = try ScreenDriver("", "partition R0 R1 | R2 R3")
     try driver.ask("bevery replica crashes and restarts")
-    #expect(driver.menu?.plan?.problem == nil && driver.shows("no request gets enough votes"))
+    let plan = try #require(driver.menu?.plan)
+    #expect(plan.problem == nil && plan.setUp == nil)
     driver.press(.enter)
-    #expect(driver.model.history.end >= 10)
+    let history = driver.model.history
+    let given = history.recordedCommands(after: 2, upTo: history.end).map(\.command)
+    let replicas = history.world.machines
+    #expect(given == replicas.map(Command.crash) + replicas.map(Command.restart))
   }
 
   @Test func `gives a warning if it is no moment`() throws {
