@@ -4,14 +4,19 @@ package import Simulation
 /// Finds the sequence numbers and requests that are currently in use.
 extension World {
   /// The highest sequence number that any replica holds or has executed; zero if there is none.
-  package var lastSequence: SequenceNumber {
-    let lastUsedSequences: [SequenceNumber] = summaries.map {
+  package var lastSequence: SequenceNumber { lastSequence { _ in true } }
+
+  /// The same without the Byzantine replicas, which may hold a proposal that they have never sent.
+  package var lastHonestSequence: SequenceNumber { lastSequence { !isFaulty($0) } }
+
+  private func lastSequence(at isCounted: (ReplicaID) -> Bool) -> SequenceNumber {
+    let lastUsedSequences: [SequenceNumber] = summaries.filter { isCounted($0.id) }.map {
       max($0.lastLoggedSequence, $0.lastExecuted)
     }
     // Check the prepared certificates too: after a view change, a certificate may be all that
     // remains of a log entry.
     let lastCertifiedSequences: [SequenceNumber] = pbftReplicas.compactMap {
-      $0.log.slots.last { $0.certificate != nil }?.sequence
+      isCounted($0.id) ? $0.log.slots.last { $0.certificate != nil }?.sequence : nil
     }
     return (lastUsedSequences + lastCertifiedSequences).max() ?? .zero
   }

@@ -32,7 +32,7 @@ extension World {
   /// Returns the topic for a moment that has already passed; nil if it has no next time.
   func topic(after topic: FaultMoment.Topic?) -> FaultMoment.Topic? {
     switch topic {
-    case .sequence: .sequence(lastSequence.next)
+    case .sequence: .sequence(lastHonestSequence.next)
     case .view(let view): .view(view.next)
     case .letter, .client, .request, nil: nil
     }
@@ -44,13 +44,13 @@ extension World {
       return chosen
     }
     let waiting = clients.flatMap(\.unansweredRequests).compactMap(proposedDigest)
-    return firstSequence(among: waiting) ?? lastSequence.next
+    return firstSequence(among: waiting) ?? lastHonestSequence.next
   }
 
   /// Letters are given in the order of the first proposals, so a later one is a later number.
   private func sequence(ofLetter index: Int) -> SequenceNumber {
     guard index < requestLabels.count else {
-      return lastSequence.next + (index - requestLabels.count)
+      return lastHonestSequence.next + (index - requestLabels.count)
     }
     // A request that has left every log has passed all its phases.
     return firstSequence(among: [requestLabels[index]])

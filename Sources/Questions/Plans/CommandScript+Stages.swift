@@ -8,14 +8,16 @@ internal import Simulation
 extension CommandScript {
   mutating func runUntilProposal() -> Bool {
     let last = world.lastSequence
-    return reach { $0.lastSequence > last }
+    // A new primary uses a number again if the old one has never sent its proposal.
+    let lastHonest = world.lastHonestSequence
+    return reach { $0.lastSequence > last || $0.lastHonestSequence > lastHonest }
   }
 
   /// Runs until all correct replicas have prepared the next request or, if some never do, until one has.
   ///
   /// A protocol without that phase uses its first one.
   mutating func runUntilVotes() -> Bool {
-    let n = world.lastSequence.next
+    let n = world.lastHonestSequence.next
     let phases = Milestone.all(in: world.settings.protocol)
     let phase: Milestone = phases.contains(.prepared) ? .prepared : phases[0]
     func voterCount(in world: World) -> Int {

@@ -180,6 +180,21 @@ import Testing
     #expect(driver.model.history.end == 1)
   }
 
+  @Test(arguments: ["silence R0", "equivocate R0"])
+  func `a proposal that a Byzantine primary has not sent takes no sequence number`(fault: String)
+    throws
+  {
+    var driver = try ScreenDriver("", fault, "run 100ms")
+    var withSetUp = driver
+    try driver.ask("bR2 crashes after R1 has prepared")
+    #expect(driver.plannedLines == "run until R1 prepared 1; crash R2")
+    try withSetUp.ask("b2")
+    for title in ["the primary propose a request", "the replicas vote for a request"] {
+      try withSetUp.choose("let \(title) first", in: .setUp)
+      #expect(withSetUp.menu?.plan?.problem == nil, "\(withSetUp.text)")
+    }
+  }
+
   @Test func `a later checkpoint does not stand in for a number that has none`() throws {
     let driver = try ScreenDriver("", "load 300ms")
     #expect(
