@@ -131,7 +131,7 @@ import Testing
       (exercises.map(\.assignment.solution) + demoCommands).map {
         $0.prefix(6).map { $0.text + "\n" }.joined()
       } + ["kill primary\ndelay 0 1 500 ms\nput x 1\nsplit {0,1} {2,3}\nwait 2 seconds\n"]
-    fuzz(samples, count: 60) { bytes, seed in
+    fuzz(samples, count: 60, atLeast: 20) { bytes, seed in
       let exercise = exercises[Int(seed % UInt64(exercises.count))]
       let grade = exercise.grade(Submission("anna", bytes: bytes, in: exercise.history.world))
       if !(0...grade.maxPoints).contains(grade.points) { fail("\(grade.points) points", seed) }
