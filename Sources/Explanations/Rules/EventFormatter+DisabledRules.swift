@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 
 extension EventFormatter {
   /// Says what a missing rule allows, whether or not a run makes use of it.
@@ -10,9 +10,11 @@ extension EventFormatter {
 }
 
 extension Rule {
-  fileprivate var effectOfDisabling: String? {
+  /// What then happens, as a clause; nil if the rule cannot be disabled.
+  package var effectOfDisabling: String? {
     switch self {
     case .authentic: "votes with forged senders count"
+    case .clusterSize: "a cluster may have fewer than 3f + 1 replicas"
     case .quorum, .majority: "a quorum is one vote smaller"
     case .requestFresh: "an old request can be ordered again"
     case .requestNewest: "a replica queues several requests of one client"
@@ -35,6 +37,7 @@ extension Rule {
     case .notFromPrimary: "the primary can vote twice"
     case .voteBeforeProposal: "early votes are discarded"
     case .voteForOtherDigest: "a vote for one request counts for another"
+    case .prepareRound: "a replica sends its COMMIT as soon as it has the PRE-PREPARE"
     case .prepared: "preparing takes one PREPARE fewer"
     case .primaryVotes: "preparing takes one PREPARE more"
     case .committed: "a request executes as soon as it prepares"
@@ -45,6 +48,7 @@ extension Rule {
     case .replyQuorum: "a client accepts the first reply"
     case .rebroadcast: "a client contacts only the primary"
     case .checkpointInterval: "a checkpoint follows every request"
+    case .checkpointNew: "a replica keeps outdated CHECKPOINTs"
     case .checkpointCounts: "a repeated CHECKPOINT counts again"
     case .stableCheckpoint: "f + 1 CHECKPOINTs count as stable"
     case .ownCheckpoint: "a replica can discard a log that it still needs"
@@ -55,9 +59,11 @@ extension Rule {
     case .statusHelps: "lost messages are not resent on request"
     case .timerOnRequest: "timers start only on a proposal"
     case .timerStops: "a timer runs on after its request executes"
+    case .timerCurrent: "a timer that was stopped can still expire"
     case .timeout: "an expired timer starts no view change"
     case .backOff: "the timeout does not grow"
     case .resend: "a waiting replica resends nothing"
+    case .viewChangeCurrent: "a replica keeps VIEW-CHANGEs for past views"
     case .viewChangeOnce: "an old VIEW-CHANGE can replace a newer one"
     case .stableProof: "checkpoint proofs are not checked"
     case .preparedProofs: "prepared certificates are not checked"
@@ -67,7 +73,7 @@ extension Rule {
     case .newViewTimer: "the wait for a NEW-VIEW starts without a quorum"
     case .newViewFromPrimary: "a backup's NEW-VIEW counts"
     case .newViewCurrent: "a repeated NEW-VIEW restarts its view"
-    case .newViewQuorum, .doViewChangeQuorum, .majorityPromises: "taking over needs one vote fewer"
+    case .newViewQuorum: "a new view needs one VIEW-CHANGE fewer"
     case .newViewComputed: "backups do not check what a NEW-VIEW proposes"
     case .proofsInViewChange: "VIEW-CHANGEs carry no certificates"
     case .highestView: "an older certificate overrides a newer one"
@@ -77,6 +83,7 @@ extension Rule {
     case .durableView: "a restarted replica returns to its old view"
     case .durableNewView: "a restarted primary can start its view twice"
     case .durableCheckpoint: "a crash erases the checkpoint's state"
+    case .durableExecuted: "a restarted replica forgets what it has executed"
     case .reconnect: "a reconnected replica does not ask what it has missed"
     case .leastMembers: "the cluster can shrink below 4 replicas"
     case .changeAtCheckpoint: "new members take over without a checkpoint"
@@ -90,12 +97,14 @@ extension Rule {
     case .clockNear: "backups accept any clock reading"
     case .clockOnce: "a re-proposed request's clock reading is checked again"
     case .ownWords: "a replica can speak for others"
+    case .keyCurrent: "a MAC that was made with an old key counts"
     case .requestVouched: "a backup accepts no request that it cannot verify itself"
     case .prePreparedSet: "VIEW-CHANGEs omit pre-prepared requests"
     case .viewChangeAck: "a VIEW-CHANGE counts without acknowledgements"
     case .checkpointChoice: "one replica's checkpoint is believed"
     case .noConflict: "a claim counts in spite of conflicting ones"
     case .vouchedPrepared: "one replica's claim is believed"
+    case .bodyHeld: "a new primary re-proposes requests that it does not have"
     case .nullBelow: "a discarded request counts as not prepared"
     case .preparedNullKept: "a prepared null request can be dropped"
     case .decisionVouched: "a replica cannot take over the others' decisions"
@@ -113,19 +122,25 @@ extension Rule {
     case .logInOrder: "a backup acknowledges entries that it lacks"
     case .prepareOkCounts: "a vote from an old view counts"
     case .oneVoiceCalls: "a lone view change is ignored"
+    case .twoExchanges: "a replica sends its DO-VIEW-CHANGE before a majority has joined"
+    case .doViewChangeQuorum: "a new view needs one DO-VIEW-CHANGE fewer"
     case .latestNormalView: "the longest log wins a view change"
     case .lastNormalOnNormal: "an old log can pass for a new one"
+    case .highestCommit: "a new primary starts with its own commit number"
     case .startViewOnce: "a repeated START-VIEW resets the log"
     case .recoveringSilent: "a replica votes after losing its memory"
     case .recoveryNonce: "old responses can complete a new recovery"
+    case .recoveryQuorum: "a replica recovers without hearing from a majority"
     case .viewSurvives: "a crash can erase a view change"
     case .transferKeepsLog: "a replica truncates its log before the new state arrives"
     case .promiseKept: "an acceptor can break its promise"
     case .promiseDurable: "a crash erases what an acceptor has promised and accepted"
     case .promiseTells: "a PROMISE omits accepted values"
+    case .majorityPromises: "a new leader needs one PROMISE fewer"
     case .highestBallotValue: "a new leader can pick an outdated value"
     case .acceptedByMajority: "votes from two ballots are added up"
     case .commitOwnBallot: "a COMMIT can confirm another ballot's value"
+    case .nackTells: "a rejected candidate does not learn of the higher ballot"
     case .duelBackOff: "competing candidates do not back off"
     default: nil
     }

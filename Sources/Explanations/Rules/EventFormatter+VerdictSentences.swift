@@ -203,6 +203,11 @@ extension EventFormatter {
           "the replica has only the digest for \(facts.sequenceText) and must fetch the requests before it "
           + "can pre-prepare"
       )
+    case .prepareRound:
+      return VerdictSentences(
+        accepted: "the replica needs no more PREPAREs, so it can send its COMMIT",
+        refused: "the replica must wait for more PREPAREs before it sends its COMMIT"
+      )
     case .prepared:
       return VerdictSentences(
         accepted: "\(facts.voteCountText(.prepares, "matching PREPAREs")), "

@@ -102,6 +102,8 @@ extension Slot: Fingerprintable {
     fingerprint.combine(sequence, prePrepare, batches, batchIndex)
     fingerprint.combine(prepareVotes, commitVotes, certificate)
     fingerprint.combine(Int(handledPhase.rawValue), isExecutedEarly)
+    // Saved hashes were made without this flag.
+    if isPrepareSkipped { fingerprint.combine(isPrepareSkipped) }
   }
 }
 

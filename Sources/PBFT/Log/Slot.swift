@@ -24,6 +24,8 @@ public struct Slot: Hashable, Sendable {
   /// Whether the batch was executed out of order, which happens only with the rule
   /// `execute-in-order` disabled.
   var isExecutedEarly = false
+  /// Whether the replica has not sent its PREPARE because the rule `prepare-round` is disabled.
+  var isPrepareSkipped: Bool = false
 
   /// The index in `batches` of the accepted PRE-PREPARE's batch, or nil until that batch is known.
   private(set) var batchIndex: Int?
@@ -201,6 +203,7 @@ public struct Slot: Hashable, Sendable {
   mutating func removeVotes(of replica: ReplicaID) {
     prepareVotes.remove(replica)
     commitVotes.remove(replica)
+    isPrepareSkipped = false
     handledPhase = .empty
   }
 
@@ -210,6 +213,7 @@ public struct Slot: Hashable, Sendable {
     batchIndex = nil
     prepareTally = 0
     commitTally = 0
+    isPrepareSkipped = false
     handledPhase = .empty
     prepareVotes.removeAll()
     commitVotes.removeAll()

@@ -8,7 +8,10 @@ extension Replica {
       proofAwaitingGarbageCollection = nil
       moveWatermarks(proof, &effects)
     }
-    if satisfies(.active, isActive) { advanceAllPhases(&effects) }
+    if satisfies(.active, isActive) {
+      if isOn(.prepareRound) { sendSkippedPrepares(&effects) }
+      advanceAllPhases(&effects)
+    }
     execute(&effects)
     for n in ownCheckpoints.map(\.sequence) { stabilise(n, &effects) }
     propose(&effects)

@@ -9,6 +9,13 @@ extension Replica {
     return (v == enteredView && !isActive) || (v >= View(0) && v < enteredView && isOff(.sameView))
   }
 
+  /// Sends the PREPAREs that were left out while the rule `prepare-round` was disabled.
+  ///
+  /// Without them, the requests of that time would have no prepared certificates for a view change.
+  mutating func sendSkippedPrepares(_ effects: inout [Effect]) {
+    for n in log.sequenceNumbers where log[at: n].isPrepareSkipped { sendPrepare(for: n, &effects) }
+  }
+
   /// Executes the current epoch's waiting committed batches, regardless of order, and returns
   /// whether it executed any.
   ///

@@ -44,7 +44,10 @@ extension RuleResult {
     case .prepareCounts where !hasRequiredCount:
       reportImpliedResult(.prepared, false)
       reportImpliedResult(.primaryVotes, false)
-    case .prepared: reportImpliedResult(.primaryVotes, isAccepted)
+      reportImpliedResult(.prepareRound, false)
+    case .prepared:
+      reportImpliedResult(.primaryVotes, isAccepted)
+      reportImpliedResult(.prepareRound, isAccepted)
     case .commitCounts where !hasRequiredCount:
       reportImpliedResult(.committed, false)
       reportImpliedResult(.quorum, false)

@@ -18,7 +18,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   // PREPARE and COMMIT
   case notFromPrimary, prepareCounts, commitCounts, voteBeforeProposal, voteForOtherDigest
   // The phase predicates and execution
-  case prePrepared, prepared, primaryVotes, committed, executeInOrder, exactlyOnce
+  case prePrepared, prepareRound, prepared, primaryVotes, committed, executeInOrder, exactlyOnce
   // Clients (§4.1)
   case replyCurrent, oneReply, replyQuorum, rebroadcast
   // Checkpoints (§4.3)
@@ -316,6 +316,11 @@ extension RuleDefinition {
         protocols: [.pbft], topic: .normalCase, purpose: .safety, reportedValueKinds: [.n, .view],
         disablingPolicy: .forbidden(
           because: "a replica cannot execute requests that it does not have"))
+    case .prepareRound:
+      RuleDefinition(
+        name: "prepare-round", title: "PREPARE round", source: .pbftPaper("4.2"),
+        "A backup that accepts a PRE-PREPARE multicasts a PREPARE, and every replica waits for PREPAREs before it sends its COMMIT.",
+        protocols: [.pbft], topic: .normalCase, purpose: .safety, reportedValueKinds: [])
     case .prepared:
       RuleDefinition(
         name: "prepared", title: "Prepared", source: .pbftPaper("4.2"),

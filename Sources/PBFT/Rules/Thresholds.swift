@@ -43,7 +43,9 @@ public struct Thresholds: Hashable, Sendable {
       ? cluster.prepareQuorum - 1 : cluster.prepareQuorum
     // The PRE-PREPARE counts as the primary's vote (§4.2). If the rule `primary-votes` is disabled,
     // one more PREPARE is needed instead.
-    let prepareThreshold = basePrepareThreshold + (rulesOff.contains(.primaryVotes) ? 1 : 0)
+    let preparesInRound = basePrepareThreshold + (rulesOff.contains(.primaryVotes) ? 1 : 0)
+    // If the rule `prepare-round` is disabled, no PREPAREs are sent, and the PRE-PREPARE is enough.
+    let prepareThreshold = rulesOff.contains(.prepareRound) ? 0 : preparesInRound
     // A stable checkpoint needs 2f + 1 CHECKPOINTs, so that f + 1 correct replicas hold its state
     // (§4.3).
     let stableCheckpointThreshold =

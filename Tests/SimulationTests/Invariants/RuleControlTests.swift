@@ -53,6 +53,38 @@ import Testing
     #expect(world.replicas[1].lastExecuted.number == (isRuleOff ? 0 : 1))
   }
 
+  @Test(arguments: [false, true])
+  func `without the PREPARE round, no PREPARE is sent, even after a restart or a view change`(
+    usesMACs: Bool
+  ) throws {
+    var settings = Settings(rulesOff: [.prepareRound])
+    settings.usesMACs = usesMACs
+    var world = world(settings)
+    let commands: [Command] = [
+      .request(ClientID(0), .append(key: "x", value: "a")), .run(.seconds(1)),
+      .crash(ReplicaID(2)), .restart(ReplicaID(2)), .crash(ReplicaID(0)),
+      .request(ClientID(0), .append(key: "x", value: "b")), .run(.seconds(10)),
+    ]
+    let events = try commands.flatMap { try world.perform($0) }
+    let sentKinds = events.compactMap { event -> Message.Kind? in
+      if case .send(_, let message, _, _, _) = event.kind { message.kind } else { nil }
+    }
+    #expect(sentKinds.contains(.newView) && !sentKinds.contains(.prepare))
+    #expect(world.replicas[2].lastExecuted.number == 2 && world.violations.isEmpty)
+  }
+
+  @Test func `a request from a time without the PREPARE round survives a later view change`() throws
+  {
+    var world = world(Settings(rulesOff: [.prepareRound]))
+    let commands: [Command] = [
+      .request(ClientID(0), .append(key: "x", value: "a")), .run(.seconds(1)),
+      .rule(.prepareRound, isOn: true), .run(.seconds(1)), .crash(ReplicaID(0)),
+      .request(ClientID(1), .append(key: "x", value: "b")), .run(.seconds(10)),
+    ]
+    for command in commands { _ = try world.perform(command) }
+    #expect(world.replicas[1].lastExecuted.number == 2 && world.violations.isEmpty)
+  }
+
   @Test(arguments: [true, false])
   func `a silent primary is never replaced if backups start no timer on receiving a request`(
     isRuleOff: Bool

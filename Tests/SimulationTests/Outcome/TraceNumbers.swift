@@ -144,6 +144,7 @@ struct TraceNumbers {
         + (configuration.settings.executesTentatively ? [quorum] : [])
     }
     guard kind.hasPrefix("PREPARE") else { return [quorum] }
+    if isOff(.prepareRound) { return [0] }
     return [min(quorum - 1, isOff(.prepared) ? 2 * f - 1 : .max) + (isOff(.primaryVotes) ? 1 : 0)]
   }
 

@@ -22,6 +22,10 @@ import Testing
     + [
       states(Configuration(settings: Settings(of: .vr), scheme: .ideal), workloadCommands),
       statesWithRulesOff,
+      states(
+        Configuration(scheme: .ideal),
+        workloadCommands.prefix(10) + [.rule(.prepareRound, isOn: false)] + workloadCommands[1..<10]
+      ),
     ]
 
   static let workloadCommands: [Command] =
@@ -132,6 +136,7 @@ import Testing
       Field("prepareVotes", \.prepareVotes), Field("commitVotes", \.commitVotes),
       Field("certificate", \.certificate), Field("handledPhase", \.handledPhase),
       Field("isExecutedEarly", \.isExecutedEarly), Field("batchIndex", \.batchIndex),
+      Field("isPrepareSkipped", \.isPrepareSkipped),
     ]
     let samples = Self.statesByRun.map { $0.flatMap(\.replicas).flatMap(\.log.slots) }
     // The two vote counts are not in the list, because they are derived from the votes.

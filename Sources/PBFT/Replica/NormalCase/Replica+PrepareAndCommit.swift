@@ -105,11 +105,13 @@ extension Replica {
     guard let prePrepare = log[at: n].prePrepare, !log[at: n].hasVote(from: id, in: .prepare) else {
       return
     }
+    if settings.usesMACs { recordPrePrepared(prePrepare) }
+    writeToDisk(.durablePrePrepared, .prePrepared(prePrepare, log[at: n].batch), &effects)
+    log[at: n].isPrepareSkipped = isOff(.prepareRound)
+    guard isOn(.prepareRound) else { return }
     let prepare = Prepare(
       view: prePrepare.view, sequence: n, digest: prePrepare.digest, replica: id, by: signer)
     log[at: n].add(prepare.vote, in: .prepare, settings)
-    if settings.usesMACs { recordPrePrepared(prePrepare) }
-    writeToDisk(.durablePrePrepared, .prePrepared(prePrepare, log[at: n].batch), &effects)
     effects.append(.broadcast(.prepare(prepare)))
   }
 

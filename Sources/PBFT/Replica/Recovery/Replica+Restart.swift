@@ -95,7 +95,8 @@ extension Replica {
     if prePrepare.digest == Batch.null.digest { log[at: n].add(.null) }
     log[at: n].accept(prePrepare, in: settings)
     log[at: n].handledPhase = log[at: n].hasBatch ? .prePrepared : .empty
-    if !isPrimary {
+    log[at: n].isPrepareSkipped = !isPrimary && isOff(.prepareRound)
+    if !isPrimary, isOn(.prepareRound) {
       log[at: n].add(
         Prepare(view: view, sequence: n, digest: prePrepare.digest, replica: id, by: signer).vote,
         in: .prepare, settings)
