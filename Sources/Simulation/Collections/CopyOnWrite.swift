@@ -18,3 +18,4 @@ package struct CopyOnWrite<Value: Sendable>: Sendable {
 }
 
 extension CopyOnWrite: Equatable where Value: Equatable {}
+extension CopyOnWrite: Hashable where Value: Hashable {}
