@@ -38,13 +38,16 @@ let hot: [SwiftSetting] = common + flags("-O") + flags("-Osize", if: .when(trait
 let warm: [SwiftSetting] =
   common + flags("-Osize", "-disable-cmo") + flags("-Onone", if: .when(traits: ["FastBuild"]))
 
+/// For the wordings and the search, which run after every character that is typed into a menu.
+let warmInAllBuilds: [SwiftSetting] = common + flags("-Osize", "-disable-cmo")
+
 /// For the screens, their menu and the exports, which take longer to optimise than their tests gain by it.
 let coldInTests: [SwiftSetting] = warm + flags("-Onone", if: .when(traits: ["TestBuild"]))
 
 /// For sentences, parsers, subcommands and tests.
 let cold: [SwiftSetting] = common + flags("-Onone")
 
-/// For the parsers, whose tests are slow without optimisation and overflow a thread's stack.
+/// For the parser, whose tests are slow without optimisation and overflow a thread's stack.
 let warmInTests: [SwiftSetting] = cold + flags("-Osize", if: .when(traits: ["TestBuild"]))
 
 /// Keeps `assert` and the bounds checks of unsafe buffers in the tests of an optimised module.
@@ -89,7 +92,7 @@ let package = Package(
       name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: warmInTests),
     .target(
       name: "PromptLanguage", dependencies: ["PBFT", "Simulation", "Language"],
-      swiftSettings: warmInTests),
+      swiftSettings: warmInAllBuilds),
     .target(
       name: "Explanations",
       dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
@@ -134,7 +137,7 @@ let package = Package(
       name: "RunExport",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "FileFormats",
-        "Questions", "Cells", "Screens",
+        "PromptLanguage", "Cells", "Screens",
       ],
       exclude: ["Assets"], swiftSettings: coldInTests, plugins: ["EmbedFiles"]),
     // macOS uses its own ncurses, because Homebrew's headers clash with those in the Darwin module.

@@ -17,6 +17,8 @@ package struct FreeText: Sendable {
     package let precedingWord: String?
     /// The words of a link that names only roles, such as "to the primary"; else empty.
     package let roleWords: [String]
+    /// The number of characters of `otherWords` before the operand.
+    let position: Int
   }
 
   package private(set) var operands: [Operand] = []
@@ -43,6 +45,16 @@ package struct FreeText: Sendable {
       otherWords += (term.startsToken || followsHyphen ? " " : "") + term.text
       index += 1
     }
+  }
+
+  /// Returns the text with other words in place of the operands.
+  package func text(replacingOperands words: (Operand) -> String) -> String {
+    var text = otherWords
+    for operand in operands.reversed() {
+      let index = text.index(text.startIndex, offsetBy: operand.position, limitedBy: text.endIndex)
+      text.insert(contentsOf: " " + words(operand), at: index ?? text.endIndex)
+    }
+    return text
   }
 
   /// Returns the index after the operand that starts at a term; nil if none does.
@@ -78,7 +90,7 @@ package struct FreeText: Sendable {
           operands.append(
             Operand(
               value: value, text: values[0], precedingWord: before,
-              roleWords: namesOnlyRoles ? words : []))
+              roleWords: namesOnlyRoles ? words : [], position: otherWords.count))
         }
         return end
       }
@@ -103,7 +115,7 @@ package struct FreeText: Sendable {
     operands.append(
       Operand(
         value: .number(number, replica: isOther ? nil : replica),
-        text: "\(number)", precedingWord: before, roleWords: []))
+        text: "\(number)", precedingWord: before, roleWords: [], position: otherWords.count))
   }
 
   /// The prompt's placeholders, each with a command in which the strict grammar checks its value.

@@ -23,6 +23,8 @@ package struct FaultDescription: Sendable {
   package private(set) var faults: [Command] = []
   /// Whether the words are about one message of a kind, and not about all later ones.
   package private(set) var isAboutOneMessage: Bool = false
+  /// Whether the words have "message" or "packet" in the singular, and so are not about a whole link.
+  package private(set) var hasWordForMessage: Bool = false
   package private(set) var stage: Stage?
   /// The time that passes before the faults begin.
   package private(set) var startDelay: Duration?
@@ -42,6 +44,7 @@ package struct FaultDescription: Sendable {
       if case (.commands(let template), let slots)? = matcher.firstMatch(of: .faultDescriptions) {
         guard read(context.expand(template, slots), in: world), fixPeriod() else { return nil }
         isAboutOneMessage = matcher.namesOneMessage
+        hasWordForMessage = terms.contains { ["message", "packet"].contains($0.text) }
         return
       }
       guard let (timing, rest) = matcher.splittingOffTiming(), read(timing, in: world) else {

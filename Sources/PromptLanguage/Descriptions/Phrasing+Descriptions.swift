@@ -1,3 +1,7 @@
+// This table of wordings is frozen. What it reads is applied without a question, and `what-if` must go on
+// reading it in the same way. Correct a wrong reading here, but add no wording. To make the menu find
+// an entry under other words, add a phrasing to the entry's `SearchWords` instead.
+
 /// The wordings of ``FaultDescription``, in which the order of the words matters.
 extension Phrasing {
   static let faultDescriptions: Phrasing = Phrasing(

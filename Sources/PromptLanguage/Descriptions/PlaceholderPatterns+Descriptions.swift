@@ -1,4 +1,4 @@
-/// The placeholders of the patterns in `Phrasing.faultDescriptions`.
+/// The placeholders of the patterns in `Phrasing.faultDescriptions`, which are frozen like those.
 extension PlaceholderPatterns {
   static var descriptionPhrases: [Table] {
     [subjectPhrases, trafficPhrases, timingPhrases, momentPhrases]

@@ -12,6 +12,8 @@ package struct QuestionText: Hashable, Sendable {
   }
 
   let words: [String]
+  /// Whether words were left out that may say more than "what happens".
+  package private(set) var hasUnreadWords: Bool = false
 
   package var text: String { words.joined(separator: " ").replacing(" ,", with: ",") }
 
@@ -29,7 +31,7 @@ package struct QuestionText: Hashable, Sendable {
     "on purpose": "deliberately",
   ]
   /// The word for each number, up to the size of the largest cluster.
-  static let numbers: [String] = [
+  package static let numbers: [String] = [
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
     "eleven", "twelve", "thirteen", "fourteen", "fifteen", "sixteen",
   ]
@@ -53,6 +55,8 @@ package struct QuestionText: Hashable, Sendable {
       Supposition.words(in: sentence, isFirst: index == 0)
     }
     words = Self.writingNumbersInDigits(Array(suppositions.joined(separator: [","])))
+    let skipped = Set(sentences.joined()).subtracting(suppositions.joined())
+    hasUnreadWords = !skipped.allSatisfy(Supposition.onlyAsksForResult)
   }
 
   init(words: some Sequence<String>) { self.words = Array(words) }

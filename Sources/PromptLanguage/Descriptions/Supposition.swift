@@ -1,3 +1,5 @@
+internal import Language
+
 /// Finds the part of a sentence that supposes faults, as "R1 lies" is of "can bob tell if R1 lies".
 enum Supposition {
   /// The words with which a question about the result begins, as in "does alice get a reply if".
@@ -20,6 +22,23 @@ enum Supposition {
   private static let leadIns: Set<String> = [
     ",", "so", "and", "but", "then", "now", "ok", "okay", "i", "wonder", "tell", "me", "please",
   ]
+
+  /// The further words of a question that only asks what comes of the faults.
+  private static let wordsForResult: Set<String> = Set(
+    """
+    the a an it its we they he she him her that this there be s still to by over on of with going \
+    happen happens happened work works working survive survives continue go goes keep make makes \
+    get gets take takes tell notice notices recover recovers cope handle react finish break breaks \
+    anything anyone anybody everything progress stuck stall safe fine problem wrong right correct \
+    served fool fooled result reply answer request requests client clients others system cluster \
+    protocol pbft service
+    """.split(separator: " ").map(String.init)
+  ).union(interrogatives).union(leadIns).union(openings.joined())
+
+  /// Returns whether a word can be left out of a question without changing the faults that it supposes.
+  static func onlyAsksForResult(_ word: String) -> Bool {
+    wordsForResult.contains(word) || Vocabulary().looksLikeClient(word)
+  }
 
   /// Returns a sentence without its opening and without any question about the result.
   static func words(in sentence: [String], isFirst: Bool) -> [String]? {

@@ -1,4 +1,5 @@
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
 /// The items that run the cluster, repair it, undo and start over.
@@ -8,27 +9,27 @@ extension MenuCatalogue {
     return [
       actionItem(
         .toggleLoad, "traffic", hasTraffic ? "stop the traffic" : "start continuous traffic",
-        words: "run live steady workload",
+        words: .traffic,
         "Under traffic, the clients send a request every 300 ms, and the watermarks move."
       ).onFirstPage(at: 6),
       actionItem(
-        .undo, "undo", "undo the last command", words: "revert",
+        .undo, "undo", "undo the last command", words: .undo,
         "The cluster returns to the moment before your last command or question."),
       actionItem(
-        .listFaults, "retract", "remove an earlier fault", words: "undo",
+        .listFaults, "retract", "remove an earlier fault", words: .retract,
         "You pick a fault, and the run is replayed without it."),
       actionItem(
-        .startOver, "start over", "start over", words: "new-session reset fresh again",
+        .startOver, "start over", "start over", words: .startOver,
         "A new cluster replaces this one, and undo returns to it."),
     ]
   }
 
   private func actionItem(
-    _ action: MenuItem.KeyAction, _ tag: String, _ title: String, words: String,
+    _ action: MenuItem.KeyAction, _ tag: String, _ title: String, words: SearchWords,
     _ explanation: String
   ) -> MenuItem {
     MenuItem(
-      title: title, tag: tag, keywords: words, explanation: explanation, effect: .action(action),
+      title: title, tag: tag, searchWords: words, explanation: explanation, effect: .action(action),
       prominence: .featured)
   }
 
@@ -47,7 +48,7 @@ extension MenuCatalogue {
     guard !commands.isEmpty else { return [] }
     return [
       MenuItem(
-        title: "repair everything", titleKind: .imperative, tag: "repair", keywords: "fix all",
+        title: "repair everything", titleKind: .imperative, tag: "repair", searchWords: .repairAll,
         explanation: "Every fault ends. What the faults have already caused remains.",
         effect: .commands(commands), endsEveryFault: true)
     ]

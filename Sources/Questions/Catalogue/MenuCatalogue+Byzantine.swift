@@ -2,6 +2,7 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
 /// The items that make a replica break the protocol.
@@ -25,20 +26,20 @@ extension MenuCatalogue {
         [.equivocate(id, Equivocation(shares: shares))]
           + (countsCommands ? [] : world.requestsForEquivocation),
         title: "\(name(id)) deceives one \(terms.backup)",
-        "One replica gets a different request for the same sequence number."),
+        words: .deceiveOne, "One replica gets a different request for the same sequence number."),
       item(
         "twin", "\(field(id)) runs as two copies",
         [
           .twin(
             id, [Array(others.prefix(others.count / 2)), Array(others.dropFirst(others.count / 2))])
-        ], words: "stolen steals leaked private key",
+        ], words: .twin,
         "Two copies share one key, and each talks to half of the others. That is one Byzantine replica."
       ),
       item(
         "forge", "\(field(id)) makes up one message for \(field(recipient, as: FieldValue.peer))",
         [.forge(Forgery(from: id, to: .replica(recipient), content: forged))],
         title: "\(name(id)) makes up one message",
-        words: "early premature commit vote",
+        words: .forgedMessage,
         "It sends the message in its own name, to one recipient."),
       item(
         "honest", "\(field(faulty)) stops misbehaving", [.honest(faulty)],
@@ -51,18 +52,22 @@ extension MenuCatalogue {
     let isInViewChange: Bool = Situation.needed(by: kind) == .viewChangeWithRequest
     let suitsBackup: Bool =
       isInViewChange
-      || [.usurp, .wrongVotes, .repeatVotes, .falseVotes, .askForView].contains(kind)
+      || [.wrongVotes, .repeatVotes, .falseVotes, .askForView].contains(kind)
     let replica: ReplicaID =
-      suitsBackup
-      ? selectedBackup(or: kind.role == .newPrimary ? nextPrimary : world.lastBackup) : id
+      if kind.role == .newPrimary {
+        selectedBackup(or: nextPrimary)
+      } else if kind == .usurp {
+        selectedBackup(or: world.lastBackup)
+      } else {
+        suitsBackup ? preferredBackup : id
+      }
     let isNext: Bool = kind.role == .newPrimary && replica == nextPrimary
     let name = isNext ? "the new \(terms.primary) \(replica)" : name(replica)
     let fault = specification(of: kind, at: replica)
     var entry: MenuItem = item(
       kind.keyword, "\(QuestionSentence(name, for: .replica(replica))) \(predicate(for: fault))",
       [.misbehave(replica, fault)], title: "\(name) \(kind.title(under: world.settings))",
-      words: "byzantine \(isInViewChange ? "lies view change " : "")"
-        + Self.keywords(of: kind),
+      words: SearchWords.byFault[kind] ?? .none,
       "The replica \(kind.explanation(under: world.settings)).")
     entry.lateStartReason = isNext ? nil : kind.deferralReason(for: replica, in: world)
     entry.prominence =
@@ -75,8 +80,10 @@ extension MenuCatalogue {
     guard case .misbehave(_, let usual) = command(for: kind, at: replica) else {
       return FaultSpecification(kind)
     }
+    let typedTarget = kind == .withhold ? subject.peer.map { FaultTarget(to: [.replica($0)]) } : nil
     return FaultSpecification(
-      kind, subject.parameters[kind] ?? usual.parameter, target: subject.target ?? usual.target)
+      kind, subject.parameters[kind] ?? usual.parameter,
+      target: subject.target ?? typedTarget ?? usual.target)
   }
 
   /// Returns the usual command for a fault, with any client or time that was typed.
@@ -96,27 +103,5 @@ extension MenuCatalogue {
       }
     return parameter.map { .misbehave(replica, FaultSpecification(kind, $0)) }
       ?? kind.suggestion(for: replica, in: world)
-  }
-
-  private static func keywords(of kind: FaultKind) -> String {
-    switch kind {
-    case .lieToClients: "wrong false reply result"
-    case .censor: "ignores starves request"
-    case .skipNumber: "gap hole null"
-    case .beyondWindow: "huge sequence number exhausts"
-    case .askForView: "spurious spam false accuses keeps demanding endless"
-    case .forgeSender: "spoofs pretends signature forge identity name"
-    case .wrongCheckpoints, .bogusState: "lies"
-    case .wrongVotes: "lies digest prepare commit"
-    case .usurp: "pretends primary"
-    case .repeatVotes: "twice double floods"
-    case .withhold: "selective some"
-    case .slow: "just under timeout"
-    case .secondProposal: "same"
-    case .repeatRequest: "same two sequence numbers"
-    case .omitInNewView: "drops leaves lie"
-    case .inventRequest, .wrongDigest: "tampers alters forge"
-    default: ""
-    }
   }
 }

@@ -1,6 +1,7 @@
 internal import Explanations
 internal import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
 /// The items that make a client break the protocol.
@@ -13,32 +14,40 @@ extension MenuCatalogue {
         $0.outstandingRequest == nil && !$0.id.isAdministrator
       } ?? world.clients[0]).id
     let delay: Duration = typedTime ?? .seconds(3)
-    let faults: [(fault: ClientFault, explanation: String)] = [
+    let faults: [(fault: ClientFault, words: SearchWords, explanation: String)] = [
       (
-        .onlyTo(subject.peer ?? world.lastBackup),
+        .onlyTo(subject.peer ?? world.lastBackup), .requestToBackup,
         "That \(terms.backup) must forward the request to the \(terms.primary)."
       ),
-      (.mute, "The client keeps its requests to itself."),
-      (.slow(delay), "The client sends every message \(delay.textInLargestUnit) late."),
-      (.oldTimestamps, "The client replays the timestamp of its previous request."),
+      (.mute, .muteClient, "The client keeps its requests to itself."),
       (
-        .twoOperations,
+        .slow(delay), .slowClient, "The client sends every message \(delay.textInLargestUnit) late."
+      ),
+      (.oldTimestamps, .oldTimestamps, "The client replays the timestamp of its previous request."),
+      (
+        .twoOperations, .twoOperations,
         "Half of the replicas get one operation and the rest another, with the same timestamp."
       ),
       (
-        .hugeTimestamp,
+        .hugeTimestamp, .hugeTimestamp,
         "All of its requests have the same timestamp, so only the first is executed."
       ),
       (
-        .impatient, "The client sends each request to all replicas at once, and again every 100 ms."
+        .impatient, .impatientClient,
+        "The client sends each request to all replicas at once, and again every 100 ms."
       ),
-      (.unsigned, "No replica can verify the client's requests."),
-      (.badMACToBackups, "Only the current primary can verify the client's requests."),
-      (.writeAsRead, "The client tries to have its writes executed without ordering."),
+      (.unsigned, .unsignedRequest, "No replica can verify the client's requests."),
+      (
+        .badMACToBackups, .badClientMAC,
+        "Only the current primary can verify the client's requests."
+      ),
+      (
+        .writeAsRead, .writeAsRead, "The client tries to have its writes executed without ordering."
+      ),
     ]
     let senders: [ClientID] = world.idleClients
     return faults.filter { $0.fault.validationError(under: world.settings) == nil }.map {
-      fault, explanation in
+      fault, words, explanation in
       let isToBackup: Bool = fault == faults[0].fault
       return item(
         fault.keyword,
@@ -46,7 +55,7 @@ extension MenuCatalogue {
         title: "client \(client) "
           + (isToBackup
             ? "sends its request to a \(terms.backup)" : fault.title(under: world.settings)),
-        words: isToBackup ? "\(terms.backup) wrong replica" : "byzantine faulty",
+        words: words,
         explanation)
     } + [
       item(
@@ -57,7 +66,7 @@ extension MenuCatalogue {
         "request",
         "\(world.configuration.clientCount == 2 ? "two" : "all") clients send a request at once",
         world.newRequests(of: senders.isEmpty ? [client] : senders),
-        words: "two concurrent simultaneous same time race",
+        words: .concurrentRequests,
         "The \(terms.primary) decides their order."),
     ]
   }

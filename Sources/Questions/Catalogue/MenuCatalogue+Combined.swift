@@ -1,6 +1,7 @@
 internal import Evidence
 internal import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
 /// The items for common questions that take several faults, or a fault at a certain moment.
@@ -10,10 +11,7 @@ extension MenuCatalogue {
   }
 
   private var tooMany: Int { world.cluster.faultsTolerated + 1 }
-  /// A typed digit selects a replica, so a search finds this number only as a word.
-  private var tooManyInWords: String {
-    [2: "two", 3: "three", 4: "four", 5: "five", 6: "six"][tooMany] ?? "\(tooMany)"
-  }
+  private var tooManyInWords: String { QuestionText.numbers[tooMany] }
   private var backups: [ReplicaID] { world.correctReplicas.filter { $0 != primary } }
   private var backup: ReplicaID { selectedBackup(or: world.lastBackup) }
   private var backupField: QuestionSentence { field(backup, as: FieldValue.backup) }
@@ -41,12 +39,13 @@ extension MenuCatalogue {
       item(
         "f + 1 faults", "\(tooManyInWords) replicas crash, one more than f",
         backups.suffix(tooMany).map(Command.crash), needs: .request,
-        words: "\(tooMany) too many \(terms.backup)s",
+        words: .tooManyCrashes,
         "The protocol promises progress only with up to f faulty replicas."
       ).featured,
       item(
         "proposal", "\(name(primary)) crashes after its \(proposal.rawValue)", [.crash(primary)],
-        needs: .proposal, words: "right sending", "Every \(terms.backup) still gets the proposal."
+        needs: .proposal, words: .crashAfterProposal,
+        "Every \(terms.backup) still gets the proposal."
       ).withOwnMoment,
       item(
         "partial",
@@ -54,46 +53,46 @@ extension MenuCatalogue {
         reachingOneBackup(proposal, from: primary),
         title: "the \(terms.primary) sends its \(proposal.rawValue) to only one and crashes",
         needs: .crashAfterProposal,
-        words: "some halfway partway midway broadcast \(terms.backup)",
+        words: .partialProposal,
         "Only \(backup) gets the proposal from \(primary)."
       ).withOwnMoment,
       item(
         "later", "\(name(primary)) crashes in the middle of a request", [.crash(primary)],
         needs: .preparedRequest,
-        words: "after prepared midway during before commit",
+        words: .crashDuringRequest,
         "Messages that it has already sent still arrive."
       ).featured.withOwnMoment,
       item(
         "view change", "the \(terms.primary) is replaced in the middle of a request", [],
         needs: .viewChangeWithRequest,
-        words: "prepared survives keeps election",
+        words: .viewChangeDuringRequest,
         "The new \(terms.primary) must propose the request again."
       ).withOwnMoment,
       item(
         "successor", "the \(terms.primary) and the next \(terms.primary) crash",
         [.crash(primary), .crash(nextPrimary)], needs: .request,
-        words: "two both consecutive row too",
+        words: .twoPrimariesCrash,
         "The cluster recovers only if it tolerates two faults."),
       item(
         "successor", "the new \(terms.primary) \(nextPrimary) is silent", [.silence(nextPrimary)],
         needs: .startedViewChange,
-        words: "next faulty byzantine too also never",
+        words: .silentNewPrimary,
         "It cannot take over, because nobody receives its messages."
       ).withOwnMoment,
       item(
         "f + 1 timeouts", "\(tooManyInWords) replicas suspect a correct \(terms.primary)",
         backups.suffix(tooMany).map { .fire(.replica($0), .viewChange) },
-        words: "\(tooMany) time out wrongly honest \(terms.backup)s",
+        words: .falseSuspicion,
         "Their timers expire early."),
       item(
         "view change", "the new \(terms.primary) \(nextPrimary) crashes before it takes over",
         [.crash(nextPrimary)], needs: .startedViewChange,
-        words: "next during election", "The others time out again."
+        words: .newPrimaryCrashes, "The others time out again."
       ).withOwnMoment,
       item(
         "power cut", "every replica crashes and restarts",
         world.correctReplicas.map(Command.crash) + world.correctReplicas.map(Command.restart),
-        needs: .preparedRequest, words: "outage whole cluster",
+        needs: .preparedRequest, words: .powerCut,
         "Each replica reloads what it has written to its disk."),
     ]
   }
@@ -108,56 +107,56 @@ extension MenuCatalogue {
       item(
         "catch up", "\(field(backup)) falls behind and comes back", [],
         needs: .laggingReplica(backup),
-        words: "lagging state transfer misses rejoins offline long disconnected returns",
+        words: .laggingReplica,
         "It must fetch what it has missed."
       ).featured,
       item(
         "partition", "the network splits into \(field(groups)), and heals later",
         [.partition(groups)],
         title: "the network splits, and heals later", needs: .repair,
-        words: "temporary", "No messages pass between the two halves for a while."),
+        words: .temporaryPartition, "No messages pass between the two halves for a while."),
       item(
         "old \(terms.primary)", "\(name(primary)) is cut off, and comes back later",
         [.cut(LinkPattern(from: .replica(primary), to: nil, bothWays: true))], needs: .repair,
-        words: "stale deposed returns two primaries", "The others go on without it."),
+        words: .stalePrimary, "The others go on without it."),
       item(
         "link",
         "the link between \(field(backup, as: FieldValue.replica)) and \(field(peer, as: FieldValue.peer)) breaks",
         [.cut(LinkPattern(from: .replica(peer), to: .replica(backup), bothWays: true))],
         title: "the link between \(peer) and \(backup) breaks",
-        words: "cut one single two \(terms.backup)s",
+        words: .brokenLink,
         "Every new message on it is lost. Both can still reach everyone else."
       ).featured,
       item(
         "link", "client \(field(client)) cannot reach the \(terms.primary)",
         cutting(toPrimary),
-        words: "cut", "The client can still reach the other replicas."),
+        words: .unreachablePrimary, "The client can still reach the other replicas."),
       item(
         "link", "client \(field(client)) can reach only one replica",
         world.machines.filter { $0 != primary }.map {
           .cut(LinkPattern(from: .client(client), to: .replica($0), bothWays: true))
         },
-        words: "single", "It is connected only to \(primary)."),
+        words: .clientReachesOne, "It is connected only to \(primary)."),
       item(
         "one-way", "\(field(id)) can send but not receive",
-        cutting(LinkPattern(from: nil, to: .replica(id))), words: "link asymmetric deaf hear",
+        cutting(LinkPattern(from: nil, to: .replica(id))), words: .deafReplica,
         "Every message to the replica is lost."),
       item(
         "asynchrony", "every message takes longer than the timeout",
         [.delay(LinkPattern(from: nil, to: nil), by: timeout)], needs: .request,
-        words: "slow network asynchronous delay whole flp",
+        words: .asynchrony,
         "Timeouts must grow until a request fits into one."),
       item(
         "replay", "an attacker replays old messages",
         [.request, world.settings.protocol.proposalKind, world.settings.protocol.commitVoteKind].map
         { .duplicate(.described(LinkPattern(from: nil, to: nil, only: MessageFilter($0)))) },
-        needs: .answeredRequest, words: "recorded stale request",
+        needs: .answeredRequest, words: .replay,
         "A request, its proposal and a vote arrive again after the client has its result."
       ).withOwnMoment,
       item(
         "client", "client \(field(client)) is cut off after sending a request",
         [.cut(LinkPattern(from: .client(client), to: nil, bothWays: true))],
-        needs: .pendingRequest(client), words: "crashes leaves",
+        needs: .pendingRequest(client), words: .clientCrashes,
         "To the replicas, this is the same as a crash of the client."
       ).withOwnMoment,
     ]
@@ -171,7 +170,7 @@ extension MenuCatalogue {
       item(
         "order", "the \(terms.primary) puts a later request first",
         world.requestsForEquivocation + [.deliver(.described(later))],
-        words: "reorders favours favors unfair fairness front-running",
+        words: .unfairOrder,
         "Nobody can tell this from a slow link, so the protocol promises no fair order.")
     ]
   }
@@ -182,18 +181,18 @@ extension MenuCatalogue {
         "f + 1 faults", "\(tooManyInWords) Byzantine replicas collude, one more than f",
         EquivocationPlan(for: primary, in: world, countsCommands: false, "").commands
           + backups.prefix(tooMany - 1).map { .equivocate($0, Equivocation(with: primary)) },
-        words: "\(tooMany) too many fork lie equivocate collusion",
+        words: .collusion,
         "The primary proposes two requests, and they all vote for both."
       ).featured,
       item(
         "view change", "the view changes now, with the logs as they stand", [.endView],
-        words: "end-view by hand",
+        words: .forcedViewChange,
         "Every replica times out, and the view's messages in flight are lost."),
       item(
         "view change",
         "only \(field(backup, as: FieldValue.replica)) executes a request before the view changes",
         reachingOneBackup(.commit, from: nil), needs: .request,
-        words: "one replica committed survives overlap",
+        words: .oneExecutes,
         "The others get no COMMITs, so they time out. The next view must keep the request."),
       item(
         "f + 1 faults", "\(tooManyInWords) replicas send the same wrong reply",
@@ -203,12 +202,12 @@ extension MenuCatalogue {
               LinkPattern(from: .replica($0), to: nil, only: MessageFilter(.reply)),
               by: .milliseconds(200))
           },
-        words: "\(tooMany) lie client backups", "Their replies arrive first."),
+        words: .sameWrongReply, "Their replies arrive first."),
       item(
         "mixed", "one backup crashes and another is Byzantine",
         backups.suffix(1).map(Command.crash)
           + backups.prefix(1).map { FaultKind.wrongVotes.suggestion(for: $0, in: world) },
-        words: "plus both", "A crash counts against f too."),
+        words: .mixedFaults, "A crash counts against f too."),
       item(
         "reorder", "messages reach \(backupField) out of order",
         [
@@ -216,7 +215,7 @@ extension MenuCatalogue {
             LinkPattern(from: nil, to: .replica(backup), only: MessageFilter(.prePrepare)),
             by: .milliseconds(300))
         ],
-        needs: .request, words: "reordered overtake arrive before early commit prepare",
+        needs: .request, words: .outOfOrder,
         "The PREPAREs and COMMITs overtake the PRE-PREPARE."),
       item(
         "damage", "a message is damaged on its way",
@@ -227,11 +226,11 @@ extension MenuCatalogue {
                 from: nil, to: nil, only: MessageFilter(world.settings.protocol.proposalKind))),
             .corrupt)
         ], needs: .proposal,
-        words: "network transit bits attacker", "The network changes some bytes of one proposal."
+        words: .damagedMessage, "The network changes some bytes of one proposal."
       ).withOwnMoment,
       item(
         "burst", "requests reach the next checkpoint", [], needs: .checkpoint,
-        words: "garbage collection watermarks log grows",
+        words: .nextCheckpoint,
         "One client sends them in turn. The replicas then discard their logs up to the checkpoint."
       ).featured,
     ]

@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
 /// The items that change the protocol itself: its rules, and the cluster's size and settings.
@@ -11,32 +13,14 @@ extension MenuCatalogue {
     let rules: [Rule] = Rule.allCases.filter {
       $0.reasonCannotBeDisabled(in: settings.protocol) == nil
     }
-    let questions: [(rule: Rule, title: String, keywords: String)] = ruleQuestions.filter {
-      rules.contains($0.rule)
-    }
+    let questions = ruleQuestions.filter { rules.contains($0.rule) }
     return (questions.map(\.rule) + rules).uniqued().map { rule in
-      let isOff: Bool = world.rulesOff.contains(rule)
-      let question: (rule: Rule, title: String, keywords: String)? = questions.first {
-        $0.rule == rule
-      }
-      // The demo of a rule that several protocols share runs PBFT.
-      let demoPath: String? =
-        isOff || settings.protocol != .pbft && rule.applies(to: .pbft)
-        ? nil : context.ruleDemoPaths[rule.name]
-      let title: String =
-        isOff
-        ? "enable the rule \(rule.name) again"
-        : question?.title ?? "without the rule \"\(rule.title(under: settings))\""
-      var entry: MenuItem = item(
-        isOff ? "a rule on" : "a rule off",
-        "\(title)", [.rule(rule, isOn: isOff)],
-        isRepair: isOff,
-        words:
-          "\(rule.name) no disable \(question == nil ? "" : "without") \(question?.keywords ?? "")",
-        "\(isOff ? "Enables" : "Disables") the rule \(rule.name): \(rule.sentence(under: settings))"
-      )
-      if question == nil, !isOff { entry.titleKind = .missingRule }
-      if entry.situation == nil { entry.demoPath = demoPath }
+      let isOff = world.rulesOff.contains(rule)
+      let question = questions.first { $0.rule == rule }?.title
+      var entry = isOff ? item(enabling: rule) : item(disabling: rule, askedAs: question)
+      let title = rule.title(under: settings)
+      entry.otherNames = "\(title), without the rule \(title)"
+      entry.keywords = "\(rule.name) \(title)"
       if [.quorum, .majority, .authentic, .committed].contains(rule) {
         entry.prominence = .featured
       } else if question == nil, !isOff {
@@ -46,32 +30,51 @@ extension MenuCatalogue {
     }
   }
 
+  private func item(disabling rule: Rule, askedAs question: String?) -> MenuItem {
+    let settings = world.settings
+    let title = question ?? rule.effectOfDisabling ?? "the rule \(rule.name) is off"
+    var entry = item(
+      "a rule off", "\(title)", [.rule(rule, isOn: false)],
+      words: SearchWords.byRule[rule] ?? .none,
+      "Disables the rule \(rule.name): \(rule.sentence(under: settings))")
+    // The demo of a rule that several protocols share runs PBFT.
+    let demoHasOtherProtocol = settings.protocol != .pbft && rule.applies(to: .pbft)
+    if entry.situation == nil, !demoHasOtherProtocol {
+      entry.demoPath = context.ruleDemoPaths[rule.name]
+    }
+    return entry
+  }
+
+  private func item(enabling rule: Rule) -> MenuItem {
+    item(
+      "a rule on", "enable the rule \(rule.name) again", [.rule(rule, isOn: true)], isRepair: true,
+      "Enables the rule \(rule.name): \(rule.sentence(under: world.settings))")
+  }
+
   /// The rules that learners ask about most, in their words.
-  private var ruleQuestions: [(rule: Rule, title: String, keywords: String)] {
+  private var ruleQuestions: [(rule: Rule, title: String)] {
     let smaller: String =
       "a quorum is \(world.cluster.quorum - 1) instead of \(world.cluster.quorum)"
     return [
-      (.quorum, smaller, "f+1 2f smaller size majority"), (.majority, smaller, "smaller size"),
-      (.authentic, "nobody verifies signatures", "signatures unsigned authentication cryptography"),
-      (.committed, "there is no commit phase", "skip only two phases"),
-      (.prepared, "one PREPARE fewer is enough", "skip phase"),
-      (.replyQuorum, "the client accepts a single reply", "one first trusts"),
-      (.clusterSize, "3 replicas try to tolerate one fault", "three only 2f+1 3f"),
-      (.backOff, "the timeout does not double", "exponential backoff fixed"),
-      (.timeout, "backups never time out", "view change"),
-      (.rebroadcast, "the client never resends its request", "retransmits retry"),
-      (.relayRequest, "backups do not forward requests", "never"),
-      (.exactlyOnce, "a request may be executed again", "timestamps"),
-      (.executeInOrder, "execution does not wait for earlier numbers", "execute"),
-      (.stateTransfer, "there is no state transfer", ""),
-      (.nullRequest, "there are no null requests", ""),
-      (.withinWatermarks, "there are no watermarks", ""),
-      (
-        .primaryVotes, "a replica waits for one more PREPARE",
-        "unanimous every everyone 3f+1 larger quorum"
-      ),
-      (.garbageCollection, "no checkpoint ever shortens the log", "never discarded grows"),
-      (.newViewComputed, "backups trust the NEW-VIEW", "verify unchecked"),
+      (.quorum, smaller), (.majority, smaller),
+      (.authentic, "nobody verifies signatures"),
+      (.committed, "there is no commit phase"),
+      (.prepareRound, "there is no PREPARE round"),
+      (.prepared, "one PREPARE fewer is enough"),
+      (.replyQuorum, "the client accepts a single reply"),
+      (.clusterSize, "3 replicas try to tolerate one fault"),
+      (.backOff, "the timeout does not double"),
+      (.timeout, "backups never time out"),
+      (.rebroadcast, "the client never resends its request"),
+      (.relayRequest, "backups do not forward requests"),
+      (.exactlyOnce, "a request may be executed again"),
+      (.executeInOrder, "execution does not wait for earlier numbers"),
+      (.stateTransfer, "there is no state transfer"),
+      (.nullRequest, "there are no null requests"),
+      (.withinWatermarks, "there are no watermarks"),
+      (.primaryVotes, "a replica waits for one more PREPARE"),
+      (.garbageCollection, "no checkpoint ever shortens the log"),
+      (.newViewComputed, "backups trust the NEW-VIEW"),
     ]
   }
 
@@ -97,8 +100,8 @@ extension MenuCatalogue {
     var entry: MenuItem = MenuItem(
       title: title ?? "\(setting.keyword)=\(value.text): \(value.explanation)",
       tag: "a new cluster",
-      keywords: title == nil
-        ? "" : "\(setting.keyword) \(value.explanation) \(Self.settingKeywords[setting] ?? "")",
+      keywords: title == nil ? "" : "\(setting.keyword), \(value.explanation)",
+      searchWords: SearchWords.byAssignment["\(setting.keyword)=\(value.text)"] ?? .none,
       explanation: "\(value.explanation.sentenceCased). This starts a new session.",
       effect: .setting(setting, value.text), situation: Situation.needed(by: [setting]),
       prominence: title == nil ? .specialised : .ordinary)
@@ -113,12 +116,6 @@ extension MenuCatalogue {
     }
     return entry
   }
-
-  private static let settingKeywords: [Setting: String] = [
-    .reads: "fast get", .batch: "many throughput", .clients: "parallel pipeline",
-    .spare: "add membership reconfiguration",
-    .rotate: "regular periodic rotation rotating rotates primary leader every Aardvark",
-  ]
 
   /// Returns the typed number, time or share, if the setting's values are of that kind.
   private func typedValue(of setting: Setting) -> [Completion] {

@@ -12,6 +12,8 @@ package final class MenuCatalogue {
     package var replica: ReplicaID
     /// Whether the user has named the replica in the menu, so that no better one may replace it.
     package var isNamed: Bool = false
+    /// Whether the text begins with the replica's role, as in "the primary loses its disk".
+    var isNamedByRole: Bool = false
     package var client: ClientID?
     /// A second replica that was typed.
     var peer: ReplicaID?
@@ -117,6 +119,11 @@ package final class MenuCatalogue {
     subject.isNamed || id != primary ? id : other
   }
 
+  /// Returns the replica for a fault that is most instructive at a backup, but that the primary can have too.
+  var preferredBackup: ReplicaID {
+    subject.isNamedByRole ? id : selectedBackup(or: world.lastBackup)
+  }
+
   /// Returns the selected replica, or another if only that has the fault which an item repairs.
   func replicaToRepair(_ hasFault: (ReplicaID) -> Bool) -> ReplicaID {
     subject.isNamed ? id : ([id] + world.machines).first(where: hasFault) ?? id
@@ -135,7 +142,7 @@ package final class MenuCatalogue {
   /// A search finds it under `title`, or else under the words of its sentence.
   func item(
     _ tag: String, _ sentence: QuestionSentence, _ commands: [Command], title: String? = nil,
-    needs situation: Situation? = nil, isRepair: Bool = false, words keywords: String = "",
+    needs situation: Situation? = nil, isRepair: Bool = false, words: SearchWords = .none,
     _ explanation: String
   ) -> MenuItem {
     let situation: Situation? =
@@ -147,7 +154,7 @@ package final class MenuCatalogue {
       }
     return MenuItem(
       title: title ?? sentence.text, wording: sentence.values.isEmpty ? nil : sentence, tag: tag,
-      keywords: keywords, explanation: explanation, effect: .commands(commands),
+      searchWords: words, explanation: explanation, effect: .commands(commands),
       situation: situation,
       hasTiming: hasTiming, isRepair: isRepair)
   }

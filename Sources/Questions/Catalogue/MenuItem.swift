@@ -4,8 +4,10 @@ internal import PromptLanguage
 package import Simulation
 
 /// One line of the What if menu.
+///
+/// Its large parts are stored indirectly, because unoptimised code keeps many copies on the stack.
 package struct MenuItem: Hashable, Sendable {
-  package enum Effect: Hashable, Sendable {
+  package indirect enum Effect: Hashable, Sendable {
     case commands([Command])
     case messages(MessageFault)
     /// A new cluster in which one setting has this value.
@@ -69,8 +71,12 @@ package struct MenuItem: Hashable, Sendable {
   var titleKind: QuestionPart.Kind = .clause
   /// The command's name or the kind of item, shown at the right.
   package let tag: String
-  /// More words under which a search finds the item.
+  /// Further texts that name the item's rule or message, with commas between them.
+  var otherNames: String = ""
+  /// Keywords that follow from the item's rule or setting, with commas between them.
   var keywords: String = ""
+  /// The keywords and phrasings that students use for the item.
+  var searchWords: SearchWords = .none
   package var explanation: String
   package var effect: Effect
   package var situation: Situation?
@@ -84,7 +90,7 @@ package struct MenuItem: Hashable, Sendable {
   var isTitledAsTyped: Bool = false
   /// The item's place among the lines that are shown first.
   package var firstPagePosition: Int?
-  var active: Active?
+  @CopyOnWrite var active: Active? = nil
   var moment: ChosenMoment?
   /// Whether the title already says when the fault begins.
   var hasOwnMoment: Bool = false
@@ -95,15 +101,15 @@ package struct MenuItem: Hashable, Sendable {
   /// How long the fault lasts; nil if it is not repaired.
   var period: Duration?
   /// The cluster that is started for the question; nil for the present one.
-  var newCluster: Configuration?
+  @CopyOnWrite var newCluster: Configuration? = nil
   /// Whether the item ends a fault that is in force.
   var isRepair: Bool = false
   var endsEveryFault: Bool = false
   var lateStartReason: String?
-  /// Why the item does not fit a number or a node that was typed.
+  /// Why a number or a node that was typed is invalid.
   package var refusal: String?
   /// The typed numbers and nodes that the item has no use for.
-  var unusedOperands: [String] = []
+  package internal(set) var unusedOperands: [String] = []
 
   var isSpecialised: Bool { prominence == .specialised || prominence == .featureOff }
 
@@ -136,6 +142,14 @@ package struct MenuItem: Hashable, Sendable {
   package var commands: [Command] {
     if case .commands(let commands) = effect { commands } else { [] }
   }
+
+  /// The line as the menu first shows it, unless it is the general entry for messages.
+  var shownText: String { wording?.text ?? title }
+
+  /// Whether the item is a fault in a cluster of another size.
+  package var startsNewCluster: Bool { newCluster != nil }
+
+  var isAboutMessages: Bool { if case .messages = effect { true } else { false } }
 
   /// The name of the rule, setting or command.
   var name: String {

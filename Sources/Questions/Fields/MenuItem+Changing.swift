@@ -17,6 +17,7 @@ extension MenuItem {
       var item = self
       item.effect = .messages(fault)
       item.refusal = nil
+      item.unusedOperands = []
       return item
     default:
       var subject = chosenSubject(in: context)

@@ -1,3 +1,5 @@
+internal import Explanations
+internal import Language
 internal import PBFT
 internal import PromptLanguage
 internal import Simulation
@@ -27,11 +29,27 @@ extension FaultDescription {
     }
   }
 
-  /// Returns the general entry for messages, if the description is of one kind in one direction.
+  /// Returns the faults in words, for a description that no entry has.
+  func words(in world: World) -> String {
+    faults.map { fault in
+      // Only the general entry says how many messages a fault affects.
+      MenuCatalogue.generalEntry(for: fault, in: world)?.words(in: world)
+        ?? world.formatter.clause(for: fault)
+    }.joinedAsList()
+  }
+
+  /// Returns the general entry for messages, if the description is of one kind or one message, in one direction.
   ///
   /// Unlike a command on a link, that entry also affects the messages in flight.
   func messageFault(in world: World) -> MessageFault? {
-    guard var fault = linkFault, let kind = fault.kind, period == nil else { return nil }
+    guard var fault = linkFault, period == nil else { return nil }
+    guard let kind = fault.kind else {
+      // "A message is lost" does not mean that its link is cut.
+      guard isSingleMessageOfAnyKind, stage == nil, fault.extent == .always, fault.verb != .delay
+      else { return nil }
+      fault.extent = .once
+      return fault
+    }
     let isInViewChange: Bool = kind.role(in: world.settings.protocol) == .elect
     guard stage == nil || stage == .duringViewChange && isInViewChange else { return nil }
     guard isAboutOneMessage, fault.extent == .always, fault.verb != .delay else { return fault }
@@ -54,10 +72,24 @@ extension FaultDescription {
     return fault
   }
 
+  /// Returns an entry that has these faults and the typed words, and so supplies what they leave open.
+  ///
+  /// The order of the guesses is not used, because it changes whenever a phrasing is added.
+  func entry(among found: [RankedItem]) -> MenuItem? {
+    let exact = found.prefix(1).filter(\.isExact)
+    let others = found.filter(\.mentionsEveryWord).sorted { $0.index < $1.index }
+    return (exact + others).map(\.item).first(where: isAnswered)
+  }
+
+  private var isSingleMessageOfAnyKind: Bool {
+    isAboutOneMessage && hasWordForMessage && linkFault?.kind == nil
+  }
+
   /// Returns whether an entry has these faults, apart from what the words leave open.
-  func isAnswered(by item: MenuItem) -> Bool {
+  private func isAnswered(by item: MenuItem) -> Bool {
     guard startDelay == nil else { return false }
     if case .messages(let offered) = item.effect {
+      if isSingleMessageOfAnyKind, offered.extent != .once { return false }
       guard let fault = linkFault, stage == nil, period == nil || offered.extent == .temporary
       else { return false }
       // If no node is named, the selection may supply one.

@@ -5,7 +5,7 @@ package import Simulation
 
 /// Puts the typed numbers, nodes and directions into an entry, and finds any that it does not use.
 extension MenuQuery {
-  /// Returns the item with its open fields filled in, and refused if it would ignore an operand.
+  /// Returns the item with its open fields filled in, and with the operands that it has no use for.
   package func fitting(_ template: MenuItem, to selection: MenuSelection, in world: World)
     -> MenuItem
   {
@@ -14,20 +14,24 @@ extension MenuQuery {
       item.effect = .messages(completing(fault, from: selection, in: world))
     }
     guard !onlySelects else { return item }
-    var unused: [String] = operands.filter { $0.roleWords.isEmpty && !uses($0, item, in: world) }
-      .map {
-        ($0.qualifier.map { $0 + " " } ?? "") + $0.text
-      }
+    var unusedOperands = operands.filter { $0.roleWords.isEmpty && !uses($0, item, in: world) }
+    if let index = unusedOperands.firstIndex(where: { $0.period != nil }),
+      item.takesPeriod(in: world)
+    {
+      item.period = unusedOperands.remove(at: index).period
+    }
+    var unused = unusedOperands.map { ($0.qualifier.map { $0 + " " } ?? "") + $0.text }
     for (before, word) in zip(words, words.dropFirst()) where word == roleWord {
       if FreeText.Operand.exclusions.contains(before) { unused.append("\(before) \(word)") }
     }
     item.unusedOperands = unused
-    item.refusal = invalidOperand ?? unused.first.map { "this entry has no use for \"\($0)\"" }
+    item.refusal = invalidOperand
     return item
   }
 
   /// Returns whether an item's title has a typed number, as "3 replicas" does.
   func hasNumberInTitle(_ item: MenuItem) -> Bool {
+    guard !isRandom else { return false }
     if case .setting(_, let value) = item.effect, !words.isEmpty {
       return value == subject.quantity?.quantityText
     }
@@ -58,11 +62,13 @@ extension MenuQuery {
     switch operand.value {
     case .node(let node): return isAbout(node)
     case .time, .percent: return arguments.contains { String($0) == operand.value.quantityText }
-    case .number(_, let id):
+    case .number(let number, let id):
+      let ownWords = SearchTerms.words(in: "\(item.title) \(item.tag) \(item.keywords)")
+      let spellings = [operand.text] + QuestionText.numbers.dropFirst(number).prefix(1)
       return id.map { isAbout(.replica($0)) } == true
-        || SearchTerms.words(in: "\(item.title) \(item.tag) \(item.keywords)").contains(
-          operand.text)
+        || spellings.contains(where: ownWords.contains)
     case .link(let link):
+      if link.from == nil, let recipient = link.to, item.namesInField(recipient) { return true }
       return item.commands.compactMap(\.linkPattern).contains {
         $0.bothWays == link.bothWays
           && ([$0.from, $0.to] == [link.from, link.to]
@@ -172,11 +178,31 @@ extension MenuQuery {
   }
 }
 
+extension MenuItem {
+  /// Returns whether a field of the line has a node as the recipient of what its replica sends.
+  fileprivate func namesInField(_ recipient: Principal) -> Bool {
+    (wording?.values ?? []).contains { value in
+      switch value {
+      case .peer(let id), .backup(let id): .replica(id) == recipient
+      case .target(let target): target.recipients == [recipient]
+      default: false
+      }
+    }
+  }
+}
+
 extension FreeText.Operand {
   fileprivate static let exclusions: [String] = ["but", "except", "not", "besides", "than"]
 
   var isView: Bool { if case .number = value { precedingWord == "view" } else { false } }
-  fileprivate var isExcluded: Bool { precedingWord.map(Self.exclusions.contains) == true }
+  var sender: Principal? { if case .link(let link) = value { link.from } else { nil } }
+  var isExcluded: Bool { precedingWord.map(Self.exclusions.contains) == true }
+
+  /// The time for which the fault is to last, as in "for 5 s".
+  fileprivate var period: Duration? {
+    guard case .time(let time) = value, precedingWord == "for" else { return nil }
+    return time
+  }
 
   /// The word before the operand, if it changes the meaning and so must not be skipped.
   fileprivate var qualifier: String? {

@@ -12,17 +12,21 @@ package struct MenuQuery {
   /// An invalid number, node or setting, which no entry can use.
   package private(set) var invalidOperand: String?
   private(set) var words: [String]
+  /// The text by which the entries are ranked.
+  let sentence: String
   let operands: [FreeText.Operand]
   package private(set) var subject: MenuCatalogue.Subject
   /// The nodes that are named without "from" or "to".
   private(set) var nodes: [Principal] = []
   /// The word, such as "backup", that has chosen the subject.
   private(set) var roleWord: String?
-  let extent: MessageFault.Extent?
+  /// The words, such as "once", that say how long a fault of messages lasts.
+  let extentWords: [String]
   /// Whether a number without a unit is a share of the messages.
   let isRandom: Bool
 
   private static let extents: [String: MessageFault.Extent] = ["once": .once, "always": .always]
+  private static let quotationMarks: String = "\"“”"
   private static let counts: Set<String> = ["one", "two", "three", "another", "both"]
   private static let verbsOfNormalCase: [String] = [
     "is", "are", "has", "have", "sends", "sent", "gets", "got", "receives", "received", "accepts",
@@ -49,15 +53,19 @@ package struct MenuQuery {
       ? "" : TextNormalizer.normalized(typed).trimmed.replacing(#/(?i)^what if |\?$/#, with: "")
     var context: PromptContext = PromptContext(world)
     context.replicasInUse = replicasInUse
-    let parts: FreeText = FreeText(Self.completingRoles(in: text), in: context)
+    // The prompt would take quoted words for a value, and the search would never see them.
+    let unquoted = text.filter { !Self.quotationMarks.contains($0) }
+    let parts: FreeText = FreeText(Self.completingRoles(in: unquoted), in: context)
     // Without its hyphen, "pre-p" cannot be told from the start of "prepare".
     let all: [String] = SearchTerms.words(in: parts.otherWords).filter { $0 != "the" }.map {
       $0 == "prep" && text.lowercased().contains("prep") ? "prepa" : $0
     }
-    (self.text, subject, operands) = (text, selected, parts.operands)
-    (words, extent) = (
-      all.filter { Self.extents[$0] == nil }, all.compactMap { Self.extents[$0] }.last
-    )
+    self.text = text
+    subject = selected
+    operands = parts.operands
+    sentence = Self.sentence(of: parts, in: world)
+    words = all.filter { Self.extents[$0] == nil }
+    extentWords = all.filter { Self.extents[$0] != nil }
     if parts.operands.contains(where: \.isView), let index = words.lastIndex(of: "view") {
       words.remove(at: index)
     }
@@ -71,14 +79,19 @@ package struct MenuQuery {
     chooseSubject(in: world, avoiding: replicasInUse)
   }
 
+  /// Whether a reading of the text as a description leaves out words that may matter.
+  package var hasUnreadWords: Bool { reading == nil && QuestionText(text).hasUnreadWords }
+
+  var extent: MessageFault.Extent? { extentWords.last.flatMap { Self.extents[$0] } }
+
   /// The replicas that the text names by their number.
   var namedReplicas: [ReplicaID] {
     nodes.compactMap { if case .replica(let id) = $0 { id } else { nil } }
   }
 
   /// Whether the text has more than nodes, numbers, common words and those for the normal case.
-  func hasWordForFault(besides others: [String] = []) -> Bool {
-    words.filter { !others.contains($0) }.contains {
+  var hasWordForFault: Bool {
+    words.contains {
       !SearchTerms.ignoredWords.contains($0) && !Self.counts.contains($0) && Self.role($0) == nil
         && !Self.stemsOfNormalCase.contains(SearchTerms.stem($0))
     }
@@ -89,11 +102,11 @@ package struct MenuQuery {
   /// An entry may have all of those words, but its fault is not in the text.
   func onlyMentions(_ found: RankedItem, in world: World) -> Bool {
     let hasSubject = !nodes.isEmpty || roleWord != nil || words.first == "all"
-    guard hasSubject, !hasWordForFault(besides: found.wordsOnlyInExplanation) else { return false }
+    guard hasSubject, !hasWordForFault else { return false }
     // Without a verb, as in "r2 commit", the words are a search.
     let hasVerb = words.contains(where: Self.verbsOfNormalCase.contains)
     let isTitle = Set(SearchTerms.words(in: found.item.title)).isSuperset(of: words)
-    return hasVerb && !isTitle || !found.wordsOnlyInExplanation.isEmpty
+    return hasVerb && !isTitle
       || FaultMoment(QuestionText(text).text, about: nil, in: world) != nil
   }
 
@@ -140,14 +153,24 @@ package struct MenuQuery {
       case .client(let id): subject.client = id
       }
     }
-    subject.peer = replicas.dropFirst().first
-    if let id = replicas.first { return (subject.replica, subject.isNamed) = (id, true) }
+    // In "the primary sends nothing to R2", the named replica is not the subject.
+    let startsWithRole = words.first { $0 != "a" }.flatMap(Self.role) != nil && words.count > 1
+    let namesOnlyRecipient =
+      startsWithRole && nodes.isEmpty && operands.allSatisfy { $0.sender == nil }
+    subject.peer = replicas.dropFirst(namesOnlyRecipient ? 0 : 1).first
+    if let id = replicas.first, !namesOnlyRecipient {
+      return (subject.replica, subject.isNamed) = (id, true)
+    }
     // In "the primary deceives a backup", the first role is the subject.
     roleWord =
       zip([""] + words, words).first { !["new", "next"].contains($0) && Self.role($1) != nil }?.1
-    guard let role = roleWord.flatMap(Self.role), let primary = world.currentPrimary else { return }
+    let isOneOfBackups = words.contains(["one", "of", "backups"])
+    guard let role = isOneOfBackups ? Self.role("backup") : roleWord.flatMap(Self.role),
+      let primary = world.currentPrimary
+    else { return }
     if role == "primary" {
       subject.replica = primary
+      subject.isNamedByRole = startsWithRole
     } else if subject.replica == primary || world.isCrashed(subject.replica) {
       let unused: [ReplicaID] = world.correctReplicas.filter {
         $0 != primary && !replicasInUse.contains($0)

@@ -84,16 +84,15 @@ extension MenuReader {
     {
       return part(for: description, clause.text, query.subject, in: context)
     }
-    if query.reading != nil {
-      let item: MenuItem? = read(query, found: nil, in: context)
-      return item.flatMap { $0.actsOnCluster ? FaultSchedule.Part(item: $0) : nil }
+    if let reading = query.reading {
+      let item = item(for: reading, of: query, in: context)
+      return item.actsOnCluster ? FaultSchedule.Part(item: item) : nil
     }
-    // The search ignores conjunctions and the order of words, so it reads only a simple clause.
-    guard query.hasWordForFault(), clause.text.divisions.isEmpty, !clause.text.hasPronoun,
+    // A match of words ignores their order, so it reads only a simple clause.
+    guard query.hasWordForFault, clause.text.divisions.isEmpty, !clause.text.hasPronoun,
       !isMoment(clause.text, in: context),
       let found = search(query, about: .nothing, in: context).first, found.isExact,
       found.item.actsOnCluster, found.item.group != .combined,
-      query.hasWordForFault(besides: found.wordsOnlyInExplanation),
       !query.leavesOpenTheSubject(of: found.item),
       !found.addsNegation(to: query)
     else { return nil }
@@ -110,7 +109,8 @@ extension MenuReader {
       subject.isNamed = true
     }
     var item: MenuItem = MenuCatalogue(subject, in: context).item(
-      giving: description.faults, typedAs: description.faults.summary,
+      giving: description.faults,
+      typedAs: description.words(in: context.world),
       among: items(about: subject, in: context), Self.explanation)
     if let fault = description.messageFault(in: context.world) {
       item = .general(fault)

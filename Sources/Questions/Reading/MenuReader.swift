@@ -6,7 +6,7 @@ internal import Simulation
 /// Finds the entry that accounts for every word of a typed question, and the entries that come near.
 ///
 /// It tries the prompt's wordings, a description in plain English, and a search of the entries. If
-/// the whole text has no reading, it reads the clauses one by one.
+/// the whole text has no reading, it reads the clauses one by one. What comes only near is a guess.
 package struct MenuReader: Sendable {
   struct Clause: Hashable {
     let text: QuestionText
@@ -16,8 +16,7 @@ package struct MenuReader: Sendable {
   static let explanation: String = "This is how the menu reads the text."
 
   private var itemsBySubject: [MenuCatalogue.Subject: [MenuItem]] = [:]
-  /// The index of those items, which is built at the first search.
-  private var searchesBySubject: [MenuCatalogue.Subject: MenuSearch] = [:]
+  private var menuSearch: MenuSearch = MenuSearch()
   /// Each key reads the earlier clauses again.
   var partsByClause: [Clause: FaultSchedule.Part?] = [:]
   /// The readers for the clusters that a question has named by their size.
@@ -33,58 +32,88 @@ package struct MenuReader: Sendable {
     return items
   }
 
-  /// Returns the entries that have any of the typed words, best first.
+  /// Returns the entries that account for every typed word, and then the nearest others.
+  ///
+  /// `moment` has the words for the moment of the fault, if the query is only about the fault.
   package mutating func search(
-    _ query: MenuQuery, about selection: MenuSelection, in context: QuestionContext
-  )
-    -> [RankedItem]
-  {
+    _ query: MenuQuery, moment: String = "", about selection: MenuSelection,
+    in context: QuestionContext
+  ) -> [RankedItem] {
     let items = items(about: query.subject, in: context)
-    let search = searchesBySubject[query.subject] ?? MenuSearch(items)
-    searchesBySubject[query.subject] = search
-    return search.matches(query).map { match in
+    return menuSearch.matches(query, among: items, moment: moment).map { match in
       let item = query.fitting(items[match.index], to: selection, in: context.world)
       return RankedItem(item, match, for: query)
-    }.sorted { $0.rank < $1.rank }
+    }.sorted { $0.precedes($1) }
   }
 
-  /// Returns the entry for the whole text; `found` is the best result of the search.
-  package mutating func read(_ query: MenuQuery, found: RankedItem?, in context: QuestionContext)
+  /// Returns the entry for the whole text; `found` has the results of the search.
+  package mutating func read(_ query: MenuQuery, found: [RankedItem], in context: QuestionContext)
     -> MenuItem?
   {
+    let exact = found.first.flatMap { $0.isExact ? $0 : nil }
     if let reading = query.reading {
       // At the prompt, `repair` is another word for `heal`, which concerns only the links.
-      if let found, found.isExact, found.item.endsEveryFault { return found.item }
-      return MenuCatalogue(query.subject, in: context).item(
-        for: reading, typedAs: query.text, among: items(about: query.subject, in: context))
+      if let exact, exact.item.endsEveryFault { return exact.item }
+      return item(for: reading, of: query, in: context)
     }
-    if let found, found.isExact, found.item.isTitled(query.text) { return found.item }
+    if let exact, exact.item.isTitled(query.text) { return exact.item }
+    if let row = row(shownAs: query, in: context) { return row }
     if let sized = SizedQuestion(query.text), let item = read(sized, in: context) { return item }
     guard query.invalidOperand == nil else { return nil }
-    let question: QuestionText = QuestionText(query.text)
-    let exact = found.flatMap {
-      $0.isExact && !query.onlyMentions($0, in: context.world) ? $0.item : nil
-    }
-    let named: [ReplicaID] = query.namedReplicas
-    if let description = FaultDescription(question.text, in: context.world, avoiding: named) {
-      if let exact, description.isAnswered(by: exact) { return exact }
+    return readPlainEnglish(query, found: found, in: context)
+  }
+
+  mutating func item(for reading: TypedQuestion, of query: MenuQuery, in context: QuestionContext)
+    -> MenuItem
+  {
+    MenuCatalogue(query.subject, in: context).item(
+      for: reading, typedAs: query.text, among: items(about: query.subject, in: context))
+  }
+
+  /// Chooses between the table of wordings and the results of the search.
+  private mutating func readPlainEnglish(
+    _ query: MenuQuery, found: [RankedItem], in context: QuestionContext
+  ) -> MenuItem? {
+    let question = QuestionText(query.text)
+    if let description = FaultDescription(
+      question.text, in: context.world, avoiding: query.namedReplicas)
+    {
+      if let entry = description.entry(among: found) { return entry }
       return Self.item(
         for: [part(for: description, question, query.subject, in: context)], in: context)
     }
-    // The search ignores "when", so it must not read a text that has a moment.
-    if question.momentDivisions.contains(where: {
-      $0.joiner != .none && isMoment($0.moment, in: context)
-    }) {
-      return read(question, avoiding: named, after: [], in: context).map {
-        Self.item(for: $0, in: context)
-      }
+    let exact = found.first.flatMap {
+      $0.isExact && !query.onlyMentions($0, in: context.world) ? $0 : nil
     }
-    if let exact, question.divisions.isEmpty || !exact.actsOnCluster { return exact }
-    let isUnchanged: Bool = question.text == query.text.lowercased()
-    guard !isUnchanged || !question.divisions.isEmpty else { return nil }
-    guard let parts = read(question, avoiding: named, after: [], in: context) else { return exact }
+    // The words of a name or a phrasing belong together, even if they could be read as clauses.
+    if let exact, exact.isWholeText { return exact.item }
+    return readClauses(of: question, query, exact: exact?.item, in: context)
+  }
+
+  private mutating func readClauses(
+    of question: QuestionText, _ query: MenuQuery, exact: MenuItem?, in context: QuestionContext
+  ) -> MenuItem? {
+    let hasMoment = question.momentDivisions.contains {
+      $0.joiner != .none && isMoment($0.moment, in: context)
+    }
+    if !hasMoment {
+      if let exact, question.divisions.isEmpty || !exact.actsOnCluster { return exact }
+      let isUnchanged: Bool = question.text == query.text.lowercased()
+      guard !isUnchanged || !question.divisions.isEmpty else { return nil }
+    }
+    guard let parts = read(question, avoiding: query.namedReplicas, after: [], in: context) else {
+      return exact
+    }
     if let exact, Self.entry(exact, covers: parts) { return exact }
     return Self.item(for: parts, in: context)
+  }
+
+  /// Returns the entry whose line is the whole text, which may have numbers that no field takes.
+  private mutating func row(shownAs query: MenuQuery, in context: QuestionContext) -> MenuItem? {
+    let text = query.text.lowercased()
+    return items(about: query.subject, in: context).first {
+      !$0.isAboutMessages && $0.shownText.lowercased() == text
+    }
   }
 
   /// Reads the rest of a question in a new cluster of its size, unless the present one has that size.
@@ -94,26 +123,26 @@ package struct MenuReader: Sendable {
         title: "with \(sized.replicaCount) replicas, \(sized.text)", tag: "", explanation: "",
         effect: .commands([]), hasOwnMoment: true, refusal: reason)
     }
-    var cluster: Configuration?
-    if sized.replicaCount != present.world.cluster.replicaCount {
-      do throws(LanguageError) {
-        cluster = try Configuration(
-          parsing: "n=\(sized.replicaCount)", base: present.world.configuration)
-      } catch { return refusal(error.message) }
-    }
-    let context = cluster.map(QuestionContext.init(newCluster:)) ?? present
-    let query = MenuQuery(
-      sized.text, about: MenuCatalogue.Subject(replica: context.replica), in: context.world)
+    let cluster: SizedCluster
+    do throws(LanguageError) {
+      cluster = try SizedCluster(replicaCount: sized.replicaCount, from: present)
+    } catch { return refusal(error.message) }
+    let query = cluster.query(sized.text)
     if let problem = query.invalidOperand { return refusal(problem) }
     guard !query.onlySelects else { return nil }
-    var reader = readersBySize[sized.replicaCount] ?? MenuReader()
-    defer { readersBySize[sized.replicaCount] = reader }
-    let found = reader.search(query, about: .nothing, in: context).first
-    guard var item = reader.read(query, found: found, in: context), item.actsOnCluster else {
-      return nil
+    let reading = withReader(for: cluster) { reader in
+      let found = reader.search(query, about: .nothing, in: cluster.context)
+      return reader.read(query, found: found, in: cluster.context)
     }
-    item.newCluster = cluster
+    guard var item = reading, item.actsOnCluster else { return nil }
+    item.newCluster = cluster.configuration
     return item
+  }
+
+  mutating func withReader<Result>(for cluster: SizedCluster, _ body: (inout MenuReader) -> Result)
+    -> Result
+  {
+    body(&readersBySize[cluster.replicaCount, default: MenuReader()])
   }
 
   /// An entry can itself be several clauses, as "one backup crashes and another is Byzantine" is.

@@ -1,109 +1,85 @@
+internal import PBFT
 internal import PromptLanguage
 
-/// Scores the menu's items for a search, with the stems and synonyms of the course's search.
-///
-/// Unlike there, every word may be incomplete, so that `lo rep` finds lost replies.
+/// Finds the entries that have the typed words, and those that come nearest to the whole sentence.
 struct MenuSearch: Sendable {
   struct Match {
     let index: Int
-    var missingWords: [String]
-    /// Whether the words are the item's name, or the start of the name of a repair that is due.
-    let isNamed: Bool
-    var points: Int
-    /// The words that the item has only in its explanation, which may say nothing about its fault.
-    var wordsOnlyInExplanation: [String] = []
+    /// How the entry accounts for every typed word; nil if it does not.
+    let words: WordMatch?
+    /// Whether the entry has the words anywhere, which is too little to apply it.
+    let mentionsEveryWord: Bool
+    let points: Double
   }
 
-  /// For each word, the items that have it and the points that it earns there.
-  private var postings: [String: [(item: Int, points: Int)]] = [:]
-
-  private static let pointsInExplanation: Int = 2
-  private let items: [MenuItem]
-  private let names: [String]
-
-  /// The course's synonyms, and more for the verbs of faults, as stems.
-  private static let synonyms: [(word: String, meaning: String)] =
-    SearchTerms.synonyms.map { ($0, $1) }
-    + [
-      "crash fail halt stop disappear vanish", "lose lost drop discard miss vanish",
-      "slow sluggish laggy latency congested straggler",
-      "needless demand ask trigger force call",
-      "byzantine faulty compromised hacked attacker adversary rogue traitor",
-      "wrong false incorrect garbage bogus invalid bad",
-      "censors ignore refuse starve", "restarts recover return wake rejoin",
-      "conflicting different contradictory inconsistent", "omits hide drop forget",
-      "no without skip remove omit never",
-      "damaged corrupt tamper modify garble alter flip", "duplicate replay repeat resend",
-      "empty wiped erased", "cut disconnect isolate unreachable unplug break broken sever",
-      "byzantine lie lies lying cheat", "heals recover merge",
-    ].flatMap { group in
-      let stems: [String] = group.split(separator: " ").map { SearchTerms.stem(String($0)) }
-      return stems.dropFirst().map { ($0, stems[0]) }
-    }
-
-  init(_ items: [MenuItem]) {
-    (self.items, names) = (items, items.map { SearchTerms.words(in: $0.name).joined() })
-    for (index, item) in items.enumerated() {
-      for (text, points) in [
-        (item.title, 8), (item.tag, 8), (item.keywords, 6),
-        (item.isSpecialised ? "" : item.explanation, Self.pointsInExplanation),
-      ] {
-        for word in SearchTerms.words(in: text) {
-          postings[word, default: []].append((index, points - (item.isSpecialised ? 3 : 0)))
-        }
-      }
-    }
+  /// The texts of an entry that depend on the cluster and the replica.
+  private struct Row: Hashable {
+    let title: String
+    let shownText: String
+    let tag: String
+    let names: String
+    let keywords: String
+    let related: String
+    let explanation: String
   }
 
-  /// Returns the items that match any word, or all if there is none, in no particular order.
-  func matches(_ query: MenuQuery) -> [Match] {
-    let words: [String] = query.words
-    var sought: [String] = words.filter { !SearchTerms.ignoredWords.contains($0) }
-    if sought.isEmpty { sought = words }
-    let typedName: String = words.joined()
-    var matches: [Match] = items.indices.map { index in
-      let (name, isRepair): (String, Bool) = (names[index], items[index].isRepair)
-      let isNamed: Bool =
-        typedName.count > 2 && (isRepair ? name.hasPrefix(typedName) : name == typedName)
-      return Match(
-        index: index, missingWords: isNamed ? [] : sought, isNamed: isNamed,
-        points: isNamed && isRepair ? 10 : 0)
-    }
-    for word in sought {
-      let stem: String = SearchTerms.stem(word)
-      let synonyms: [String] = Self.synonyms.filter {
-        $0.word == stem || word.count > 2 && $0.word.hasPrefix(word)
-      }.map(\.meaning)
-      var hits: [Int: [Int]] = [:]
-      var itemsWithOwnWord: Set<Int> = []
-      for (key, entries) in postings
-      where key.hasPrefix(stem) || synonyms.contains(where: key.hasPrefix) {
-        // A stem is short, so it must match a whole stem unless it is all that was typed.
-        let isWhole: Bool = ([stem] + synonyms).contains(SearchTerms.stem(key))
-        guard isWhole || key.hasPrefix(word) else { continue }
-        for (item, points) in entries {
-          // An explanation has too many words for the start of one, or a synonym, to mean anything.
-          if points == Self.pointsInExplanation, SearchTerms.stem(key) != stem { continue }
-          if points != Self.pointsInExplanation { itemsWithOwnWord.insert(item) }
-          hits[item, default: []].append(points + (isWhole ? 3 : 0) - (key.hasPrefix(stem) ? 0 : 4))
-        }
-      }
-      for (item, all) in hits {
-        // An item is more likely about a word that it has twice.
-        var points: Int = (all.max() ?? 0) + (all.count { $0 >= 6 } > 1 ? 1 : 0)
-        // One or two letters match too much, except as the start of a command's name.
-        if words == [word], word.count <= 2, items[item].tag.hasPrefix(word) { points = 20 }
-        matches[item].points += points
-        if !itemsWithOwnWord.contains(item) { matches[item].wordsOnlyInExplanation.append(word) }
-        matches[item].missingWords.removeAll { $0 == word }
+  /// The number of entries that are kept although they lack some of the words.
+  private static let maxPartialMatches: Int = 16
+  private static let maxAbbreviationLength: Int = 2
+
+  /// Most entries have the same words for every subject.
+  private var wordsByRow: [Row: SearchWords] = [:]
+  private var searchesBySubject: [MenuCatalogue.Subject: SentenceSearch] = [:]
+
+  /// Returns the matches among the items for the query's subject, in no particular order.
+  mutating func matches(_ query: MenuQuery, among items: [MenuItem], moment: String) -> [Match] {
+    let search = searchesBySubject[query.subject] ?? SentenceSearch(items.map { entry(for: $0) })
+    searchesBySubject[query.subject] = search
+    let scores = search.scores(for: query.sentence, moment: moment)
+    let wordsForMessages = query.typedWords(forMessages: true)
+    let wordsForOthers = query.typedWords(forMessages: false)
+    var complete: [Match] = []
+    var partial: [Match] = []
+    for (index, entry) in search.entries.enumerated() {
+      let typed = items[index].isAboutMessages ? wordsForMessages : wordsForOthers
+      let match = Match(
+        index: index, words: Self.matchOfName(items[index], query) ?? entry.match(typed),
+        mentionsEveryWord: entry.mentions(typed), points: scores[index])
+      guard match.words != nil || match.points > 0 else { continue }
+      if match.words != nil || match.mentionsEveryWord {
+        complete.append(match)
+      } else {
+        partial.append(match)
       }
     }
-    // The roles after "to" or "from" only rank the matches.
-    let roles: [String] = query.operands.compactMap(\.roleWords.last)
-    for item in Set(roles.flatMap { postings[$0] ?? [] }.map(\.item)) { matches[item].points += 3 }
-    for item in items.indices where query.subject.client != nil && items[item].group == .clients {
-      matches[item].points += 1
-    }
-    return matches.filter { sought.isEmpty || $0.missingWords.count < sought.count }
+    return complete + partial.sorted { $0.points > $1.points }.prefix(Self.maxPartialMatches)
+  }
+
+  /// Returns a match if the text is the start of the entry's name, and is to be taken as that name.
+  ///
+  /// One or two letters begin too many other words. While a fault is in force, its repair is likely meant.
+  private static func matchOfName(_ item: MenuItem, _ query: MenuQuery) -> WordMatch? {
+    let typed = query.words.joined()
+    let isAbbreviation = query.words.count == 1 && typed.count <= maxAbbreviationLength
+    guard !typed.isEmpty, isAbbreviation || item.isRepair else { return nil }
+    let name = isAbbreviation ? item.tag : SearchTerms.words(in: item.name).joined()
+    return name.hasPrefix(typed) ? WordMatch(source: .name, hasWholeWords: true) : nil
+  }
+
+  private mutating func entry(for item: MenuItem) -> SearchEntry {
+    let disablesRule = item.group == .rules && !item.isRepair
+    let row = Row(
+      title: item.title, shownText: item.shownText, tag: item.tag,
+      names: "\(item.name), \(item.otherNames)",
+      keywords: item.keywords, related: disablesRule ? "no disable without rule \(item.name)" : "",
+      explanation: item.explanation)
+    let own =
+      wordsByRow[row]
+      ?? SearchWords(
+        rows: [row.title, row.shownText].uniqued(), names: row.names,
+        keywords: "\(row.tag), \(row.keywords)", related: row.related,
+        explanation: row.explanation)
+    wordsByRow[row] = own
+    return SearchEntry(own: own, others: item.searchWords)
   }
 }

@@ -1,81 +1,96 @@
 internal import PBFT
+internal import PromptLanguage
 internal import Simulation
 
-/// An entry that a search has found, with the typed words that it leaves unread.
+/// An entry that a search has found, with its place in the order of the results.
 package struct RankedItem {
-  /// The better of two entries has the lesser rank.
-  struct Rank: Comparable {
-    let missingWordCount: Int
-    let isRefused: Bool
+  /// The order of the entries that account for every word; the better of two is the lesser.
+  ///
+  /// It does not depend on points, so that a short search keeps its meaning when phrasings are added.
+  private struct Precedence: Comparable {
     let isNamed: Bool
     let isFeatureOff: Bool
-    let points: Int
-    let index: Int
+    let isOnlyInPhrasing: Bool
+    let hasNumberInTitle: Bool
+    let isSpecialised: Bool
+    let match: WordMatch
+    let isFeatured: Bool
 
-    static func < (left: Rank, right: Rank) -> Bool {
-      if left.missingWordCount != right.missingWordCount {
-        return left.missingWordCount < right.missingWordCount
-      }
-      if left.isRefused != right.isRefused { return right.isRefused }
+    static func < (left: Precedence, right: Precedence) -> Bool {
       if left.isNamed != right.isNamed { return left.isNamed }
       if left.isFeatureOff != right.isFeatureOff { return right.isFeatureOff }
-      if left.points != right.points { return left.points > right.points }
-      return left.index < right.index
+      if left.isOnlyInPhrasing != right.isOnlyInPhrasing { return right.isOnlyInPhrasing }
+      if left.hasNumberInTitle != right.hasNumberInTitle { return left.hasNumberInTitle }
+      if left.match.hasWholeWords != right.match.hasWholeWords { return left.match.hasWholeWords }
+      if left.isSpecialised != right.isSpecialised { return right.isSpecialised }
+      if left.match.source != right.match.source { return left.match.source < right.match.source }
+      return left.isFeatured && !right.isFeatured
     }
   }
 
-  /// The search skips these words as too common, but they change the meaning of a question.
-  private static let wordsOfOrder: Set<String> = ["before", "after", "while", "but", "or"]
-  private static let negations: Set<String> = ["not", "t"]
-  private static let negationsInEntries: Set<String> = [
-    "not", "no", "never", "cannot", "without", "nobody", "nothing",
-  ]
+  /// The share of its points that an entry keeps if it ignores a typed number or node.
+  private static let unusedOperandFactor: Double = 0.9
 
-  package let item: MenuItem
-  let rank: Rank
-  package let unreadWords: [String]
-  let wordsOnlyInExplanation: [String]
+  package var item: MenuItem
+  /// Nil if the entry is a guess.
+  private var precedence: Precedence?
+  private let points: Double
+  /// The place in the catalogue.
+  let index: Int
+  /// Whether the entry has every word somewhere, and uses every number and node.
+  let mentionsEveryWord: Bool
 
-  package var isExact: Bool { unreadWords.isEmpty && item.refusal == nil }
+  /// Whether the entry accounts for every typed word, number and node.
+  package var isExact: Bool { precedence != nil }
 
   init(_ item: MenuItem, _ match: MenuSearch.Match, for query: MenuQuery) {
-    var missing: [String] = match.missingWords
-    if case .messages(let fault) = item.effect {
-      missing.removeAll { $0 == query.roleWord || $0 == "random" && fault.extent == .atRandom }
-    }
-    if !match.isNamed { missing += Self.meaningfulWords(of: query, absentFrom: item) }
     self.item = item
-    wordsOnlyInExplanation = match.isNamed ? [] : match.wordsOnlyInExplanation
-    unreadWords = missing + item.unusedOperands
-    rank = Rank(
-      missingWordCount: missing.count, isRefused: item.refusal != nil, isNamed: match.isNamed,
-      isFeatureOff: item.prominence == .featureOff,
-      points: match.points + (query.hasNumberInTitle(item) ? 4 : 0), index: match.index)
+    index = match.index
+    let usesOperands = item.unusedOperands.isEmpty
+    mentionsEveryWord = match.mentionsEveryWord && usesOperands
+    points = match.points * item.prominence.factor * (usesOperands ? 1 : Self.unusedOperandFactor)
+    guard let words = match.words, usesOperands, item.refusal == nil else { return }
+    let isFeatured = item.prominence == .featured && [.title, .keyword].contains(words.source)
+    precedence = Precedence(
+      isNamed: words.source == .name, isFeatureOff: item.prominence == .featureOff,
+      isOnlyInPhrasing: words.source == .partOfPhrasing,
+      hasNumberInTitle: query.hasNumberInTitle(item),
+      isSpecialised: item.isSpecialised, match: words, isFeatured: isFeatured)
   }
 
-  /// Returns whether two entries account for equally much of the text.
-  package func isAsComplete(as other: RankedItem) -> Bool {
-    rank.missingWordCount == other.rank.missingWordCount && rank.isRefused == other.rank.isRefused
+  /// Whether the text is a name of the entry, or all of one of its phrasings.
+  var isWholeText: Bool { [.name, .wholePhrasing].contains(precedence?.match.source) }
+
+  /// The same result, for a text that has further words.
+  var asGuess: RankedItem {
+    var guess = self
+    guess.precedence = nil
+    return guess
+  }
+
+  func precedes(_ other: RankedItem) -> Bool {
+    if isExact != other.isExact { return isExact }
+    if let precedence, let otherPrecedence = other.precedence {
+      if precedence != otherPrecedence { return precedence < otherPrecedence }
+      if !precedence.isOnlyInPhrasing { return index < other.index }
+    }
+    return points == other.points ? index < other.index : points > other.points
   }
 
   /// Returns whether the entry denies what the text affirms, as "cannot reach" does "can reach".
   func addsNegation(to query: MenuQuery) -> Bool {
-    let allNegations: Set<String> = Self.negations.union(Self.negationsInEntries)
-    return allNegations.isDisjoint(with: query.words)
-      && !Self.negationsInEntries.isDisjoint(with: SearchTerms.words(in: item.title))
+    !SentenceTerms.hasNegation(query.words)
+      && SentenceTerms.hasNegation(SearchTerms.words(in: item.title))
   }
+}
 
-  private static func meaningfulWords(of query: MenuQuery, absentFrom item: MenuItem) -> [String] {
-    // A last word may be the start of a longer one, as "not" is of "nothing".
-    let meaningful: [String] = zip([""] + query.words, query.words.dropLast()).filter {
-      before, word in
-      negations.contains(word) || wordsOfOrder.contains(word) && before != "a"
-    }.map(\.1)
-    guard !meaningful.isEmpty else { return [] }
-    let own: Set<String> = Set(SearchTerms.words(in: "\(item.title) \(item.keywords)"))
-    let isNegative: Bool = !own.isDisjoint(with: negationsInEntries)
-    return meaningful.filter { negations.contains($0) ? !isNegative : !own.contains($0) }.map {
-      $0 == "t" ? "not" : $0
+extension MenuItem.Prominence {
+  /// The share of its points that an entry keeps, because students seldom ask for the specialised ones.
+  fileprivate var factor: Double {
+    switch self {
+    case .featured, .ordinary: 1
+    case .specialised: 0.85
+    case .featureOff: 0.7
     }
   }
 }

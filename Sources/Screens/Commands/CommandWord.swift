@@ -68,7 +68,7 @@ enum CommandWord: String, CaseIterable {
     case .whatIf:
       entry(
         with: "lose new",
-        "apply the first line of `fault-menu` that fits all these words; then type `outcome`"
+        "apply the entry that fits all these words, or else list the nearest ones; then type `outcome`"
           + " (after an outcome, you can add `\(Model.duringQuestionSuffix)`)", .shared)
     case .takeBack:
       entry(

@@ -1,10 +1,8 @@
 internal import PBFT
 internal import Language
-internal import Questions
+internal import PromptLanguage
 
 /// Finds the lessons, exercises and rule demos that answer a question.
-///
-/// As in BM25, a term counts for more if few demos have it, and repetitions count less and less.
 package struct CourseSearch: Sendable {
   /// A result needs at least this percentage of the best score of its kind.
   package static let minimumPercent: Int = 35
@@ -20,37 +18,36 @@ package struct CourseSearch: Sendable {
     // Each kind is weighted separately, so that lessons rank the same with and without the others.
     for kind in DemoFile.Kind.allCases {
       let indices: [Int] = demos.indices.filter { demos[$0].kind == kind }
-      let weights: [[String: Double]] = indices.map { Self.termWeights(of: demos[$0]) }
-      let totals: [String: Double] = weights.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
-      for (index, weightsOfDemo) in zip(indices, weights) {
-        for (term, weight) in weightsOfDemo {
-          // A phrase adds to the points of its words. A general question is most often a beginner's.
-          let share: Double =
-            (term.contains(" ") ? 0.5 : 1) * (demos[index].group == .introduction ? 1.15 : 1)
-          let points: Double = 1_000 * share * weight / (1 + totals[term, default: 0]).squareRoot()
+      let relevances = indices.map { Self.termWeights(of: demos[$0]).relevances }
+      let totals: [String: Double] = relevances.reduce(into: [:]) {
+        $0.merge($1, uniquingKeysWith: +)
+      }
+      for (index, relevancesOfDemo) in zip(indices, relevances) {
+        // A general question is most often a beginner's.
+        let factor: Double = demos[index].group == .introduction ? 1.15 : 1
+        for (term, relevance) in relevancesOfDemo {
+          let points = TermWeights.points(
+            for: term, relevance: relevance, total: totals[term, default: 0], factor: factor)
           postings[term, default: []].append((index, Int(points)))
         }
       }
     }
   }
 
-  /// Returns how much the demo is about each of its terms, from 0 to 1.
-  private static func termWeights(of demo: DemoFile) -> [String: Double] {
+  private static func termWeights(of demo: DemoFile) -> TermWeights {
     var fields: [(text: String, weight: Double)] = [
-      (demo.title, 5), (demo.name, 2), (demo.group.title, 0.3),
+      (demo.title, TermWeights.titleWeight), (demo.name, 2), (demo.group.title, 0.3),
     ]
     for (position, topic) in demo.topics.enumerated() {
       fields += [topic.question, topic.keyword].map {
-        ($0, position == 0 ? 2 : 1.5)
+        ($0, position == 0 ? TermWeights.questionWeight : 1.5)
       }
     }
-    fields += demo.keywords.map { ($0, 3) } + demo.texts.map { ($0, 0.4) }
-    var counts: [String: Double] = [:]
-    for (text, weight) in fields {
-      let stems: [String] = SearchTerms.stems(in: text)
-      for term in Set(stems + SearchTerms.pairs(of: stems)) { counts[term, default: 0] += weight }
-    }
-    return counts.mapValues { $0 / ($0 + 3) }
+    fields += demo.keywords.map { ($0, TermWeights.keywordWeight) }
+    fields += demo.texts.map { ($0, TermWeights.proseWeight) }
+    var weights = TermWeights()
+    for (text, weight) in fields { weights.add(SearchTerms.stems(in: text), weight: weight) }
+    return weights
   }
 
   /// Returns the demos that a query such as `15`, `lesson 15` or `exercises` names; nil if none.
@@ -78,11 +75,11 @@ package struct CourseSearch: Sendable {
   private func rankedIndices(_ query: String) -> [Int] {
     let stems: [String] = SearchTerms.stems(in: query)
     var scores: [Int] = demos.map { _ in 0 }
-    for term in Set(stems + SearchTerms.pairs(of: stems)) {
+    for term in SearchTerms.terms(of: stems) {
       // The last word may be incomplete.
       let terms: [String] =
         term == stems.last && postings[term]?.first.map({ demos[$0.demo].kind }) != .lesson
-        ? postings.keys.filter { $0.hasPrefix(term) && !$0.contains(" ") } : [term]
+        ? postings.keys.filter { $0.hasPrefix(term) && !SearchTerms.isPair($0) } : [term]
       for (demo, points) in terms.flatMap({ postings[$0] ?? [] }) { scores[demo] += points }
     }
     return DemoFile.Kind.allCases.flatMap { kind in

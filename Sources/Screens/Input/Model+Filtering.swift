@@ -1,9 +1,21 @@
-internal import Cells
+package import Cells
 
 /// Sends typed letters to the search of a list.
 extension Model {
   /// The filter that receives typed letters; nil if letters act as shortcuts.
   var activeFilter: SearchFilter? { tabTakesKeys ? tabs[tab].searchFilter : window?.search }
+
+  /// Returns the model with a character typed into the What if menu, but not yet searched for.
+  ///
+  /// A search also tries its first entry on the simulation, which can take longer than a key should.
+  /// The result is nil for any other input.
+  package func echoing(_ input: Input) -> Model? {
+    guard window is WhatIfWindow, !isWorking, case .key(let key) = input, case .character = key
+    else { return nil }
+    var echo = self
+    let isTyped = (try? echo.typeIntoFilter(key)) ?? false
+    return isTyped ? echo : nil
+  }
 
   /// Applies a key press to the search filter of the open window or the current tab.
   ///

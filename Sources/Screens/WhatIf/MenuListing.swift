@@ -6,51 +6,54 @@ internal import Simulation
 
 /// The lines of the What if menu for a typed text.
 struct MenuListing: Sendable {
+  private struct Result {
+    let item: MenuItem
+    let isGuess: Bool
+  }
+
   var items: [MenuItem] = []
   var openGroups: Set<MenuItem.Group> = []
   private(set) var isSearch: Bool = false
-  /// Whether the first item accounts for everything that was typed.
-  private(set) var isExact: Bool = false
+  /// The places of the items that do not account for everything that was typed.
+  private var guessIndices: Set<Int> = []
   /// Whether the text has a number, node or setting that no item can use.
   private(set) var isInvalid: Bool = false
   /// What the prompt finds wrong with the text.
   private(set) var problem: String?
-  /// The typed words that the first item does not account for.
-  private(set) var unreadWords: [String] = []
   private var reader: MenuReader = MenuReader()
   private var activeItems: [MenuItem]?
 
   /// The number of lines that the smallest screen shows at once.
   private static let pageSize: Int = 7
 
+  /// Whether the first item accounts for everything that was typed.
+  var isExact: Bool { isSearch && !items.isEmpty && !isGuess(at: 0) }
+
+  func isGuess(at index: Int) -> Bool { guessIndices.contains(index) }
+
   mutating func update(
     for query: MenuQuery, about selection: MenuSelection, in context: QuestionContext,
     library: ScenarioLibrary
   ) {
     isSearch = !query.onlySelects
-    isExact = false
     isInvalid = query.invalidOperand != nil
     problem = query.invalidOperand ?? query.promptProblem
-    unreadWords = []
-    let world: World = context.world
-    func fit(_ item: MenuItem) -> MenuItem { query.fitting(item, to: selection, in: world) }
-    let lessons: [DemoFile] = library.demos.filter { $0.kind == .lesson }
+    guessIndices = []
     if isSearch {
-      let found: [RankedItem] = reader.search(query, about: selection, in: context)
-      list(found, after: reader.read(query, found: found.first, in: context))
-      // A shorter text matches too many lessons to be worth reading them all.
-      let lessonIndices: [Int] =
-        query.text.count < 4 ? [] : library.lessonSearch.value.matches(query.text)
-      let lessonItems: [MenuItem] = lessonIndices.prefix(2).map { fit(Self.item(lessons[$0])) }
-      // A lesson's whole title is better evidence than a reading of its words as a description.
-      let hasEntry: Bool = query.reading != nil || found.first?.isExact == true
-      if !hasEntry, lessonItems.first?.isTitled(query.text) == true { isExact = false }
-      insert(lessons: lessonItems, query)
+      let results = results(for: query, about: selection, in: context, library: library)
+      items = results.map(\.item)
+      guessIndices = Set(results.indices.filter { results[$0].isGuess })
+      // A replica that this cluster lacks may exist in the one that the text asks for.
+      if items.first?.startsNewCluster ?? false {
+        isInvalid = false
+        problem = nil
+      }
     } else {
       let all: [MenuItem] = reader.items(about: query.subject, in: context)
       let active = activeItems ?? MenuCatalogue.activeItems(in: context)
       activeItems = active
-      items = active + overview(all, lessons, isAboutClient: query.subject.client != nil).map(fit)
+      let lines = overview(all, library.lessons, isAboutClient: query.subject.client != nil)
+      items = active + lines.map { query.fitting($0, to: selection, in: context.world) }
     }
     if context.hasLogsSetUpByHand { declineSetUps() }
   }
@@ -59,14 +62,6 @@ struct MenuListing: Sendable {
   mutating func forgetState() {
     reader = MenuReader()
     activeItems = nil
-  }
-
-  /// Says which words no entry accounts for; nil if one accounts for all, or if there is none.
-  var unreadWordsRemark: String? {
-    guard isSearch, !isExact, !items.isEmpty else { return nil }
-    let words: String = unreadWords.uniqued().map { "\"\($0)\"" }.joined(separator: ", ")
-    if isInvalid || words.isEmpty { return problem ?? "no entry accounts for all of this" }
-    return "not understood: \(words.escapingControlCharacters)"
   }
 
   /// A set-up would replace the logs, so the user must ask for it, unless the entry is nothing without it.
@@ -98,23 +93,60 @@ struct MenuListing: Sendable {
     return lines
   }
 
-  /// Lists the reading of the whole text, the best matches, and a page of weaker ones if they are few.
-  private mutating func list(_ found: [RankedItem], after reading: MenuItem?) {
-    let bestCount: Int = found.count { $0.isAsComplete(as: found[0]) }
-    items = found.prefix(max(bestCount, Self.pageSize)).map(\.item)
-    isExact = reading != nil
-    guard let reading else { return unreadWords = found.first?.unreadWords ?? [] }
-    guard reading != items.first else { return }
-    items = [reading] + items.filter { $0 != reading && $0.refusal == nil }
+  /// Returns the entries for a text, and up to two lessons after the first page.
+  private mutating func results(
+    for query: MenuQuery, about selection: MenuSelection, in context: QuestionContext,
+    library: ScenarioLibrary
+  ) -> [Result] {
+    let found = reader.search(query, about: selection, in: context)
+    let reading = reader.read(query, found: found, in: context)
+    var results: [Result]
+    if let reading {
+      let others = Self.firstPage(of: found).filter { $0.item != reading && $0.item.refusal == nil }
+      let isFromSearch = found.first.map { $0.isExact && $0.item == reading } ?? false
+      results = [Result(item: reading, isGuess: query.hasUnreadWords && !isFromSearch)] + others
+    } else {
+      // An entry may have all of the words, and yet not be what the sentence says.
+      let guesses = reader.guesses(for: query, about: selection, in: context) ?? found
+      results = Self.firstPage(of: guesses).map { Result(item: $0.item, isGuess: true) }
+    }
+    results = Self.withoutRepeatedFaults(results)
+    let lessons = Self.lessons(for: query, in: library)
+    // A lesson's whole title is better evidence than a reading of its words as a description.
+    let hasEntry = query.reading != nil || found.first?.isExact ?? false
+    let isTitle = lessons.first?.item.isTitled(query.text) ?? false
+    let hasAllWords = lessons.first.map { !$0.isGuess } ?? false
+    let comesFirst = reading == nil ? hasAllWords : isTitle && !hasEntry
+    results.insert(contentsOf: lessons, at: comesFirst ? 0 : min(results.count, Self.pageSize))
+    return results
   }
 
-  /// Lessons follow the best matches, unless only a lesson's title has all the words.
-  private mutating func insert(lessons: [MenuItem], _ query: MenuQuery) {
-    let comesFirst: Bool =
-      !isExact
-      && lessons.first.map { SearchFilter(query.text).matches("\($0.tag) \($0.title)") } == true
-    items.insert(contentsOf: lessons, at: comesFirst ? 0 : min(items.count, Self.pageSize))
-    isExact = isExact || comesFirst
+  /// Returns all entries that account for the text, and the nearest others if a page has room.
+  private static func firstPage(of found: [RankedItem]) -> [Result] {
+    found.prefix(max(found.count(where: \.isExact), pageSize)).map {
+      Result(item: $0.item, isGuess: !$0.isExact)
+    }
+  }
+
+  /// The text can fill the fields of several general entries with the same values.
+  private static func withoutRepeatedFaults(_ results: [Result]) -> [Result] {
+    var faults: Set<MessageFault> = []
+    return results.filter { result in
+      guard case .messages(let fault) = result.item.effect else { return true }
+      return faults.insert(fault).inserted
+    }
+  }
+
+  private static func lessons(for query: MenuQuery, in library: ScenarioLibrary) -> [Result] {
+    // A shorter text matches too many lessons to be worth reading them all.
+    guard query.text.count >= 4 else { return [] }
+    let lessons = library.lessons
+    return library.lessonSearch.value.matches(query.text).prefix(2).map { index in
+      var item = item(lessons[index])
+      item.refusal = query.invalidOperand
+      let hasAllWords = SearchFilter(query.text).matches("\(item.tag) \(item.title)")
+      return Result(item: item, isGuess: !hasAllWords)
+    }
   }
 
   private static func item(_ lesson: DemoFile) -> MenuItem {
@@ -122,4 +154,8 @@ struct MenuListing: Sendable {
       lesson.title, number: lesson.name.prefix(while: \.isNumber),
       question: lesson.topics.first?.question ?? "", path: lesson.path)
   }
+}
+
+extension ScenarioLibrary {
+  fileprivate var lessons: [DemoFile] { demos.filter { $0.kind == .lesson } }
 }

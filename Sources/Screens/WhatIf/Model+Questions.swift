@@ -44,9 +44,11 @@ extension Model {
       let candidates: ArraySlice<MenuItem> = menu.items.prefix(menu.listing.isInvalid ? 0 : 7)
       if !candidates.isEmpty { printLine("the nearest entries:") }
       for item in candidates { printLine("  " + item.words(in: world)) }
-      let advice: String = "`fault-menu` lists the entries"
-      let remark: String = menu.listing.unreadWordsRemark ?? "no entry accounts for all of this"
-      throw InputRefusal("nothing was applied: " + (menu.listing.problem ?? "\(remark); \(advice)"))
+      let remark: String =
+        candidates.isEmpty
+        ? "no entry has these words; `fault-menu` lists the entries"
+        : "no entry accounts for every word; to ask one of these, give `what-if` its words"
+      throw InputRefusal("nothing was applied: " + (menu.listing.problem ?? remark))
     }
     printLine("what if: \(item.words(in: menu.earlierWorld ?? world))")
     return try withContext { menu.apply(&$1) }

@@ -17,7 +17,9 @@ extension WhatIfWindow {
     }
     var title: WindowTitle = filter.title(
       "What if", placeholder: " (type a few letters to search)", scene.glyphs)
-    if listing.unreadWordsRemark != nil { title.text += " (partial matches)" }
+    let remark = " (nearest entries)"
+    let hasRoom = title.text.columns + remark.columns <= width - 2
+    if listing.isGuess(at: 0), hasRoom { title.text += remark }
     return ListContent(
       title: title,
       lines: lines, selectedIndex: selectedItemIndex, detail: detail(scene, width),
@@ -28,26 +30,34 @@ extension WhatIfWindow {
 
   /// The keys for the selected item, from the longest text to the shortest.
   private func keyHints(_ scene: Scene) -> [String] {
+    if isAwaitingConfirmation {
+      return ["Enter: yes, apply it  ↑ ↓: another entry  ", "Enter: yes  "]
+    }
+    let enter = "Enter: \(verbForEnter)  "
     switch selectedItem?.effect {
-    case nil: return [items.isEmpty ? "" : "↓: pick an entry  "]
+    case nil: return [""]
     case .toggle: return ["Enter: open or close  "]
-    case .action: return ["Enter: apply  "]
+    case .action: return [enter]
     default: break
     }
-    let enter = "Enter: \(editor?.repairsActiveFault == true ? "repair" : "apply")  "
     let digits: String =
       switch fieldForDigits?.meaning {
       case .time: "0-9: time  "
       case .number: "0-9: number  "
       case .replica, nil: "0-9: replica  "
       }
-    let arrows = fields.isEmpty ? "" : "← →: change  "
-    guard fields.count > 1 else {
+    let arrows = field == nil ? "" : "← →: change  "
+    guard hasOtherField else {
       return [arrows + "Tab: edit  " + digits, arrows, ""].map { enter + $0 }
     }
     let tab = "Tab: next field  " + arrows
     let edit = "\(scene.keys.name(of: .openCommandPrompt)) edits  "
     return [tab + digits + edit, tab + digits, tab, "Tab ← →: change  ", ""].map { enter + $0 }
+  }
+
+  private var verbForEnter: String {
+    if needsConfirmation { return "choose" }
+    return editor?.repairsActiveFault ?? false ? "repair" : "apply"
   }
 
   private func line(_ index: Int, _ width: Int, _ scene: Scene) -> [Span] {
@@ -159,11 +169,13 @@ extension WhatIfWindow {
 
   private func detail(_ scene: Scene, _ width: Int) -> [[Span]] {
     guard let item = selectedItem, let editor else {
-      guard let remark = listing.unreadWordsRemark else {
-        return [[Span(listing.problem ?? filter.noMatchMessage)]]
-      }
-      let advice: String = "Use other words, or press ↓ to pick an entry anyway."
-      return [[Span(remark.sentenceCased + ".", .fault)], [Span(scene.asciiIfNeeded(advice))]]
+      return [[Span(listing.problem ?? filter.noMatchMessage)]]
+    }
+    if isAwaitingConfirmation {
+      let question = confirmationQuestion(in: scene.world).escapingControlCharacters
+      return [
+        [Span(question, Style(.fault, .bold))], [Span("Press Enter again to apply it.")],
+      ] + (editor.plan.lines.isEmpty ? [] : [commandLine(editor.plan)])
     }
     switch item.effect {
     case .toggle: return [[Span(item.explanation)]]
@@ -176,12 +188,16 @@ extension WhatIfWindow {
     if let problem = plan.problem {
       lines.append([Span("unavailable: \(problem)".escapingControlCharacters, .fault)])
     } else {
-      lines.append([Span(": ", .label), Span(plan.summary, Style(.key))])
+      lines.append(commandLine(plan))
       if let remark = plan.question.remark { lines.append([Span(remark, .fault)]) }
     }
     let sentence = sentence(of: selectedItemIndex, style: .plain, scene).map(\.span)
     let isCutOff = Self.indent.columns + sentence.columns > width
     return lines + [isCutOff ? sentence : [Span(explanation(editor))]]
+  }
+
+  private func commandLine(_ plan: MenuItem.Plan) -> [Span] {
+    [Span(": ", .label), Span(plan.summary, Style(.key))]
   }
 
   private func explanation(_ editor: QuestionEditor) -> String {

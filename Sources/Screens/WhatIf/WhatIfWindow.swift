@@ -13,9 +13,6 @@ struct WhatIfWindow: ListWindow {
     case lastQuestion
   }
 
-  /// The index while the text has unread words, and the user has not picked a line.
-  private static let noSelection: Int = -1
-
   var selectedItemIndex: Int = 0 {
     didSet { if selectedItemIndex != oldValue { focus(on: nil) } }
   }
@@ -27,6 +24,8 @@ struct WhatIfWindow: ListWindow {
   private(set) var chosenField: Field?
   /// What has been typed into that field.
   private var entry: FieldEntry = FieldEntry()
+  /// Whether Enter has asked "Did you mean …?" about the selected item, so that the next Enter applies it.
+  private(set) var isAwaitingConfirmation: Bool = false
   private let selection: SelectedItem
   private var subject: MenuCatalogue.Subject
   /// The digit that has just selected a replica, which becomes search text if more is typed.
@@ -67,12 +66,18 @@ struct WhatIfWindow: ListWindow {
     return (editor?.fields ?? []).map(Field.item) + (followsQuestion ? [.lastQuestion] : [])
   }
 
-  /// The field that the arrows change.
+  /// The field that the arrows change; nil if they move in the text.
   var field: Field? {
+    // While the text has only a guess, the user is more likely to correct the text.
+    let isFirstGuess = selectedItemIndex == 0 && listing.isGuess(at: 0)
+    if isFirstGuess, chosenField == nil { return nil }
     let fields = fields
     let preferred = [chosenField].compactMap(\.self) + startingFields
     return preferred.first(where: fields.contains) ?? fields.first
   }
+
+  /// Whether Tab has a field to move to.
+  var hasOtherField: Bool { fields.count > (field == nil ? 0 : 1) }
 
   /// Where the arrows start, if not at the first field.
   private var startingFields: [Field] {
@@ -107,6 +112,7 @@ struct WhatIfWindow: ListWindow {
       return false
     }
     if isForField(key) { return false }
+    isAwaitingConfirmation = false
     var filter: SearchFilter = filter
     if case .character(let character) = key {
       // A digit at the start selects a replica; `handle` types it if there is none.
@@ -161,7 +167,7 @@ struct WhatIfWindow: ListWindow {
     needsSearch = false
     focus(on: nil)
     let firstInactive = items.firstIndex { !$0.isActive } ?? 0
-    selectedItemIndex = listing.unreadWordsRemark == nil ? firstInactive : Self.noSelection
+    selectedItemIndex = firstInactive
     guard !listing.isSearch, selection.isTraffic, !query.subject.isNamed else { return }
     let general = items[firstInactive...].firstIndex {
       if case .messages = $0.effect { true } else { false }
@@ -172,6 +178,7 @@ struct WhatIfWindow: ListWindow {
   private mutating func focus(on field: Field?) {
     chosenField = field
     entry = FieldEntry()
+    isAwaitingConfirmation = false
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
@@ -186,9 +193,9 @@ struct WhatIfWindow: ListWindow {
     where character.isNumber || leadingDigit != nil && " %.,<>-".contains(character):
       type(character, &context)
     case .left, .right: change(field, by: key == .left ? -1 : 1, &context)
-    case .tab where fields.count > 1:
+    case .tab where hasOtherField:
       focus(on: fields.drop { $0 != field }.dropFirst().first ?? fields.first)
-    case .backTab where fields.count > 1:
+    case .backTab where hasOtherField:
       focus(on: fields.prefix { $0 != field }.last ?? fields.last)
     case .backTab: context.showError("this entry has no other field")
     case .tab, .character(":"): context.request(.openPrompt(lineForPrompt))
@@ -210,8 +217,26 @@ struct WhatIfWindow: ListWindow {
 
   mutating func chooseSelectedItem(_ context: inout ActionContext) {
     leadingDigit = nil
-    guard case .toggle(let group) = selectedItem?.effect else { return apply(&context) }
-    set(group, isOpen: !listing.openGroups.contains(group), &context)
+    if case .toggle(let group) = selectedItem?.effect {
+      set(group, isOpen: !listing.openGroups.contains(group), &context)
+    } else if needsConfirmation {
+      isAwaitingConfirmation = true
+    } else {
+      apply(&context)
+    }
+  }
+
+  /// Whether the selected item could be applied, but may not be what the typed words mean.
+  var needsConfirmation: Bool {
+    listing.isGuess(at: selectedItemIndex) && plan?.problem == nil && !isAwaitingConfirmation
+  }
+
+  /// Asks whether the selected item is meant, and says what it leaves out of the text.
+  func confirmationQuestion(in world: World) -> String {
+    guard let item = selectedItem else { return "" }
+    let question = "Did you mean \"\(item.words(in: earlierWorld ?? world))\"?"
+    let ignored = item.unusedOperands.uniqued().map { "\"\($0)\"" }
+    return ignored.isEmpty ? question : "\(question) It ignores \(ignored.joinedAsList())."
   }
 
   mutating func handleWheel(by distance: Int, _ context: inout ActionContext) {
@@ -248,6 +273,7 @@ struct WhatIfWindow: ListWindow {
   private mutating func typeIntoField(_ key: Key, _ context: inout ActionContext) {
     guard let field = fieldForDigits?.field else { return }
     chosenField = .item(field)
+    isAwaitingConfirmation = false
     var typed = entry
     if case .character(let character) = key { typed.append(character) } else { typed.removeLast() }
     do throws(CommandError) {
@@ -278,8 +304,7 @@ struct WhatIfWindow: ListWindow {
 
   func apply(_ context: inout ActionContext) {
     guard let plan else {
-      let advice: String? = listing.unreadWordsRemark.map { "\($0); ↓ picks an entry anyway" }
-      return context.showError(advice ?? listing.problem ?? "nothing matches the search")
+      return context.showError(listing.problem ?? "nothing matches the search")
     }
     if let problem = plan.problem { return context.showError(problem) }
     if case .action(let action) = selectedItem?.effect {

@@ -36,7 +36,7 @@ import Testing
     ],
     "RunExport": [
       "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "FileFormats",
-      "Questions", "Cells", "Screens",
+      "PromptLanguage", "Cells", "Screens",
     ],
     "Terminal": ["Cells", "CTerminal", "Glibc", "Musl", "Darwin"],
     "Platform": ["FoundationEssentials", "Foundation", "Glibc", "Musl"],

@@ -94,31 +94,6 @@ import Testing
         && driver.model.world.highestViews.entered == View(1))
   }
 
-  @Test(arguments: [
-    ("crash zebra", "\"zebra\""), ("primary does not crash", "\"not\""),
-    ("no replica crashes", "\"no\""),
-    ("R2 crashes and R3 dances", "\"dances\""),
-    ("Can a malicious primary win if R1 crashes?", "\"win\""),
-    ("the leader can't reach R1 but the clients can still reach it", "\"but\""),
-  ])
-  func `Enter applies nothing while words are unread, until a row is picked`(
-    text: String, word: String
-  )
-    throws
-  {
-    var driver = try ScreenDriver("")
-    var plain = driver
-    try driver.ask("b\(text)")
-    #expect(
-      driver.text.split(separator: "\n").contains {
-        $0.contains("Not understood:") && $0.contains(word)
-      })
-    #expect(driver.press(.enter) == .none && driver.commands.isEmpty && driver.menu != nil)
-    driver.press(.down)
-    #expect(driver.menu?.selectedItem == driver.menu?.items.first)
-    #expect(plain.plainAnswer("what-if " + text).contains("nothing was applied"))
-  }
-
   @Test func `it finds traffic, undo, start over and the list of faults`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("b")

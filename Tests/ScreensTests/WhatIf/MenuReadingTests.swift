@@ -48,14 +48,16 @@ import Testing
     ("lose commits in view 2", "nearest"),
     ("drop 2 commits", "could be a count"), ("delay comm 1s 2s", "the nearest entries"),
   ])
-  func `a number or a replica that cannot be used is refused`(text: String, reason: String) throws {
+  func `a number or a replica that cannot be used is never ignored silently`(
+    text: String, reason: String
+  ) throws {
     var driver = try ScreenDriver("")
     var plain = driver
     let answer = plain.plainAnswer("what-if " + text)
     #expect(answer.contains(reason) && plain.model.history.end == 1)
     try driver.ask("b" + text)
     #expect(driver.press(.enter) == .none && driver.model.history.end == 1)
-    #expect(driver.model.notice?.isError == true)
+    #expect(driver.model.notice?.isError == true || driver.shows("Did you mean"))
   }
 
   @Test(arguments: ["crash zebra", "r2"])

@@ -59,9 +59,9 @@ import Testing
   @Test func `it says when no item matches every word`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("bcrash")
-    #expect(!driver.shows("partial matches"))
+    #expect(!driver.shows("nearest entries"))
     try driver.ask(" zebra")
-    #expect(driver.shows("partial matches"))
+    #expect(driver.shows("nearest entries"))
   }
 
   @Test func `it starts with about two dozen entries, and groups that open`() throws {
@@ -81,7 +81,11 @@ import Testing
   func `entries for features that are off rank last`(word: String) throws {
     var driver = try ScreenDriver("")
     try driver.ask("b" + word)
-    let rest = try #require(driver.menu?.items).drop { $0.prominence != .featureOff }
+    let listing = try #require(driver.menu?.listing)
+    let matches = listing.items.indices.filter { !listing.isGuess(at: $0) }.map {
+      listing.items[$0]
+    }
+    let rest = matches.drop { $0.prominence != .featureOff }
     #expect(!rest.isEmpty && rest.allSatisfy { $0.prominence == .featureOff })
   }
 

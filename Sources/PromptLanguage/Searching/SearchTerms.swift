@@ -66,10 +66,12 @@ package enum SearchTerms {
     return words
   }
 
-  /// Returns each pair of neighbouring stems, so that phrases such as "view change" can match.
-  package static func pairs(of stems: [String]) -> [String] {
-    zip(stems, stems.dropFirst()).map { "\($0) \($1)" }
+  /// Returns the stems and each pair of neighbours, so that phrases such as "view change" can match.
+  package static func terms(of stems: [String]) -> Set<String> {
+    Set(stems + zip(stems, stems.dropFirst()).map { $0 + " " + $1 })
   }
+
+  package static func isPair(_ term: String) -> Bool { term.utf8.contains(UInt8(ascii: " ")) }
 
   package static func stem(_ word: String) -> String {
     let ending: String? = endingsByLastByte[word.utf8.last]?.first {

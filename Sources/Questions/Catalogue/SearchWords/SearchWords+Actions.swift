@@ -1,0 +1,25 @@
+internal import PromptLanguage
+
+/// The words for the entries that do what a key does.
+extension SearchWords {
+  static let traffic: SearchWords = SearchWords(
+    keywords: "run, live, steady, workload",
+    phrasings: """
+      show the normal case with nothing going wrong
+      the clients keep sending requests
+      """,
+    related: """
+      nothing goes wrong at all
+      show a request going through from start to finish
+      """)
+
+  static let undo: SearchWords = SearchWords(keywords: "revert")
+
+  static let retract: SearchWords = SearchWords(keywords: "undo")
+
+  static let startOver: SearchWords = SearchWords(
+    names: "start",
+    keywords: "new-session, reset, fresh, again")
+
+  static let repairAll: SearchWords = SearchWords(keywords: "fix all")
+}
