@@ -131,6 +131,9 @@ struct EventLoop {
           writeJournal()
           return reason
         }
+        if inputs.count == 1, let echo = model.echoing(input) {
+          console.present(draw(echo, console.size), theme: model.preferences.theme)
+        }
         let wasWorking = model.isWorking
         if !wasWorking { commandStartTime = .now }
         if !perform(model.update(input), on: &console) { return quitReason }

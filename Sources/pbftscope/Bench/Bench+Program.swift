@@ -36,6 +36,45 @@ extension Bench {
     )
   }
 
+  /// Measures the milliseconds until a character that is typed into the What if menu is on the screen.
+  ///
+  /// It types ten characters a second. The mean CPU time of a character includes its search.
+  func measureTyping(_ name: String) throws {
+    guard begins(name) else { return }
+    let questions = [
+      "the primary picks a huge sequence number",
+      "a backup hides a prepared request in its view-change",
+      "R2 is slow and the primary crashes after R1 has prepared", "lose commit from r1 to r3 once",
+    ]
+    let cursor = "_"
+    var echoTimes: [Double] = []
+    var cpuTime: Duration = .zero
+    for question in questions {
+      let scratch = try ScratchFolder()
+      guard let terminal = PseudoTerminal([], columns: 80, rows: 24, state: scratch.path),
+        terminal.read(for: .seconds(10), until: Self.endOfFrameText)
+      else { return reportNotMeasured(name, "no frame came") }
+      terminal.type("b")
+      terminal.read(for: .milliseconds(500))
+      let cpuTimeBefore = terminal.processorTime ?? .zero
+      for character in question {
+        let start = ContinuousClock.now
+        terminal.type(String(character))
+        guard terminal.read(for: .seconds(10), until: cursor) else {
+          return reportNotMeasured(name, "a character was not echoed")
+        }
+        echoTimes.append(Self.seconds(since: start) * 1_000)
+        terminal.read(for: .milliseconds(100))
+      }
+      cpuTime += (terminal.processorTime ?? .zero) - cpuTimeBefore
+      terminal.terminate()
+    }
+    let meanCPU = Self.rounded(cpuTime / .milliseconds(echoTimes.count))
+    Self.print(
+      name, medianOf: echoTimes, "ms",
+      extraFields: "\"keys\":\(echoTimes.count),\"keyCPU\":\(meanCPU)")
+  }
+
   /// Measures the program's CPU use over five seconds, first with the simulation paused and then
   /// with it running.
   ///

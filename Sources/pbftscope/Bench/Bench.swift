@@ -54,6 +54,7 @@ struct Bench: ParsableCommand {
     try measureAnswerFrames("answer")
     try measureStartUp("start-up", key: "c", until: "CRASHED")
     try measureStartUp("start-up-demos", key: "S", until: "Lesson")
+    try measureTyping("typing")
     try measureOutcomes("outcome")
     try measureOutcomeAfterTraffic("outcome-after-traffic")
     try measureMenuOutcomes("outcome-menu")
