@@ -61,6 +61,12 @@ package struct QuestionText: Hashable, Sendable {
 
   init(words: some Sequence<String>) { self.words = Array(words) }
 
+  /// Whether the text adds its only fault to another, as "the next primary is dead too" does.
+  package var presupposesFault: Bool {
+    let hasSeveralClauses = words.contains { $0 != "also" && Self.conjunctions.contains($0) }
+    return !hasSeveralClauses && (words.last == "too" || words.contains("also"))
+  }
+
   /// Whether the text refers to something that it does not name.
   package var hasPronoun: Bool { !Self.pronouns.isDisjoint(with: words) }
 

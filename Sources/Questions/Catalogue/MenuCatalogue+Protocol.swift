@@ -36,7 +36,7 @@ extension MenuCatalogue {
     var entry = item(
       "a rule off", "\(title)", [.rule(rule, isOn: false)],
       words: SearchWords.byRule[rule] ?? .none,
-      "Disables the rule \(rule.name): \(rule.sentence(under: settings))")
+      "Disables the rule \(rule.name), which says: \(rule.sentence(under: settings))")
     // The demo of a rule that several protocols share runs PBFT.
     let demoHasOtherProtocol = settings.protocol != .pbft && rule.applies(to: .pbft)
     if entry.situation == nil, !demoHasOtherProtocol {

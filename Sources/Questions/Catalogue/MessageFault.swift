@@ -1,12 +1,12 @@
 internal import Evidence
 internal import Explanations
 internal import Language
-internal import PBFT
+package import PBFT
 internal import Simulation
 
 /// The menu's general entry: lose, delay, hold or duplicate some messages.
 package struct MessageFault: Hashable, Sendable {
-  enum Verb: String, Sendable, CaseIterable { case lose, delay, hold, duplicate }
+  package enum Verb: String, Sendable, CaseIterable { case lose, delay, hold, duplicate }
 
   enum Recipients: Hashable, Sendable {
     case anyone, only(Principal), allBut(ReplicaID)
@@ -23,8 +23,8 @@ package struct MessageFault: Hashable, Sendable {
     case atRandom
   }
 
-  var verb: Verb = .lose
-  var kind: Message.Kind?
+  package var verb: Verb = .lose
+  package var kind: Message.Kind?
   var sender: Principal?
   var recipients: Recipients = .anyone
   var extent: Extent = .always

@@ -20,7 +20,7 @@ extension MenuQuery {
     {
       item.period = unusedOperands.remove(at: index).period
     }
-    var unused = unusedOperands.map { ($0.qualifier.map { $0 + " " } ?? "") + $0.text }
+    var unused = unusedOperands.map(\.words)
     for (before, word) in zip(words, words.dropFirst()) where word == roleWord {
       if FreeText.Operand.exclusions.contains(before) { unused.append("\(before) \(word)") }
     }
@@ -197,6 +197,15 @@ extension FreeText.Operand {
   var isView: Bool { if case .number = value { precedingWord == "view" } else { false } }
   var sender: Principal? { if case .link(let link) = value { link.from } else { nil } }
   var isExcluded: Bool { precedingWord.map(Self.exclusions.contains) == true }
+
+  /// The operand as a sentence would have it.
+  fileprivate var words: String {
+    guard case .link(let link) = value, !link.bothWays else {
+      return [qualifier, text].compactMap(\.self).joined(separator: " ")
+    }
+    let ends = [link.from.map { "from \($0)" }, link.to.map { "to \($0)" }]
+    return ends.compactMap(\.self).joined(separator: " ")
+  }
 
   /// The time for which the fault is to last, as in "for 5 s".
   fileprivate var period: Duration? {

@@ -53,9 +53,7 @@ package struct MenuQuery {
       ? "" : TextNormalizer.normalized(typed).trimmed.replacing(#/(?i)^what if |\?$/#, with: "")
     var context: PromptContext = PromptContext(world)
     context.replicasInUse = replicasInUse
-    // The prompt would take quoted words for a value, and the search would never see them.
-    let unquoted = text.filter { !Self.quotationMarks.contains($0) }
-    let parts: FreeText = FreeText(Self.completingRoles(in: unquoted), in: context)
+    let parts = FreeText(Self.completingRoles(in: Self.withoutFalseOperands(text)), in: context)
     // Without its hyphen, "pre-p" cannot be told from the start of "prepare".
     let all: [String] = SearchTerms.words(in: parts.otherWords).filter { $0 != "the" }.map {
       $0 == "prep" && text.lowercased().contains("prep") ? "prepa" : $0
@@ -179,8 +177,17 @@ package struct MenuQuery {
     }
   }
 
+  /// The prompt would take quoted words for a value, and the number of a section for an invalid one.
+  private static func withoutFalseOperands(_ text: String) -> String {
+    let unquoted = text.filter { !quotationMarks.contains($0) }
+    return unquoted.replacing(#/(?i)(section |§ ?)\d+(\.\d+)*/#, with: "section")
+  }
+
   private static func role(_ word: String) -> String? {
-    word.count < 4 ? nil : roles.first { $0.key.hasPrefix(word.lowercased()) }?.value
+    // "Back" and "follow" are words of their own, and not the start of a role.
+    let start = word.lowercased()
+    guard start.count >= 4, !["back", "follow"].contains(start) else { return nil }
+    return roles.first { $0.key.hasPrefix(start) }?.value
   }
 
   /// Completes "to prim" and "from backup", so that the prompt reads the direction.

@@ -75,15 +75,17 @@ package struct MenuReader: Sendable {
     _ query: MenuQuery, found: [RankedItem], in context: QuestionContext
   ) -> MenuItem? {
     let question = QuestionText(query.text)
+    let exact = found.first.flatMap {
+      $0.isExact && !query.onlyMentions($0, in: context.world) ? $0 : nil
+    }
+    // The table would leave out the other fault.
+    if question.presupposesFault, context.world.faultsInForce.isEmpty { return exact?.item }
     if let description = FaultDescription(
       question.text, in: context.world, avoiding: query.namedReplicas)
     {
       if let entry = description.entry(among: found) { return entry }
       return Self.item(
         for: [part(for: description, question, query.subject, in: context)], in: context)
-    }
-    let exact = found.first.flatMap {
-      $0.isExact && !query.onlyMentions($0, in: context.world) ? $0 : nil
     }
     // The words of a name or a phrasing belong together, even if they could be read as clauses.
     if let exact, exact.isWholeText { return exact.item }

@@ -123,7 +123,14 @@ struct MenuListing: Sendable {
 
   /// Returns all entries that account for the text, and the nearest others if a page has room.
   private static func firstPage(of found: [RankedItem]) -> [Result] {
-    found.prefix(max(found.count(where: \.isExact), pageSize)).map {
+    var verbs: Set<MessageFault.Verb> = []
+    let distinct = found.filter { result in
+      guard case .messages(let fault) = result.item.effect, fault.kind != nil else { return true }
+      // The kind of message is a field, so one guess for each verb is enough.
+      let isFirstWithVerb = verbs.insert(fault.verb).inserted
+      return result.isExact || isFirstWithVerb
+    }
+    return distinct.prefix(max(found.count(where: \.isExact), pageSize)).map {
       Result(item: $0.item, isGuess: !$0.isExact)
     }
   }

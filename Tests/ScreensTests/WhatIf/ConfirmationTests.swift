@@ -41,7 +41,8 @@ import Testing
     "is the commit phase needed when R1 is slow",
     // The entry is related, but is not what was asked.
     "a faulty replica sends prepares but never commits", "a backup lies to the primary",
-    "no replies", "with 7 replicas, R5 sneakily hides a certificate",
+    "no replies", "the next primary is dead too",
+    "with 7 replicas, R5 sneakily hides a certificate",
   ])
   func `neither the first Enter nor what-if applies a text that no entry accounts for`(text: String)
     throws
@@ -103,8 +104,14 @@ import Testing
 
   @Test func `the question names a replica that the entry ignores`() throws {
     var driver = try ScreenDriver("")
-    try driver.ask("bnobody verifies signatures of r2\n")
-    driver.expectPhrases([#"Did you mean "nobody verifies signatures"? It ignores "R2"."#])
+    try driver.ask("bnobody verifies signatures from r2\n")
+    driver.expectPhrases([#"Did you mean "nobody verifies signatures"? It ignores "from R2"."#])
+  }
+
+  @Test func `"too" needs no question once the other fault is in force`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("cbR2 crashes too\n")
+    #expect(driver.commands == ["crash R0", "crash R2"])
   }
 
   @Test func `a guess that cannot be applied says why instead of asking`() throws {

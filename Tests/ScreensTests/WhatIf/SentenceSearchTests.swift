@@ -48,6 +48,8 @@ import Testing
       "the primary meanly leaves out pre-prepares to R2",
       "the primary R0 withholds PRE-PREPAREs from R2"
     ),
+    ("the reply to alice gets lost on the way back", "lose replies to alice once"),
+    ("replicas execute tentatively, like in section 5.1", "replicas execute tentatively"),
     ("the primary meanly ignores bob", "the primary R0 censors client bob"),
     (
       "R2 sadly votes for a wrong digest for 5 s",

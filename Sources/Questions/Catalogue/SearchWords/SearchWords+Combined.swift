@@ -83,6 +83,8 @@ extension SearchWords {
       the first primary dies and its successor is dead as well
       the primaries of two views both fail
       the replacement of the primary crashes too
+      the next primary is dead too
+      the new primary also crashes
       """)
 
   static let silentNewPrimary: SearchWords = SearchWords(

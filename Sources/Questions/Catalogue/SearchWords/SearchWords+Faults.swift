@@ -67,6 +67,7 @@ extension SearchWords {
       the primary binds two different digests to the same view and sequence number
       the primary says to some replicas that a number is for one request and to the others that it is for another
       the primary lies to the backups about the order
+      a backup votes for one value to one replica and for a different value to another
       """)
 
   static let silence: SearchWords = SearchWords(

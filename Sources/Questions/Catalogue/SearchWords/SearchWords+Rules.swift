@@ -258,6 +258,8 @@ extension SearchWords {
         the replicas keep all old messages and never clean up
         nothing is ever deleted from the log
         does the memory run out
+        we never take checkpoints
+        the replicas do not take any checkpoints
         """),
     .stateTransfer: SearchWords(
       phrasings: """
@@ -371,7 +373,10 @@ extension SearchWords {
     .digestReply: SearchWords(
       related: "the replica that sends the full reply is the faulty one"),
     .readCommitted: SearchWords(
-      related: "a client reads while another is writing"),
+      related: """
+        a client reads while another is writing
+        a read-only request races with a write
+        """),
     .readQuorum: SearchWords(
       phrasings: "why does a read-only request need 2f + 1 matching replies",
       related: "can a read return stale data"),

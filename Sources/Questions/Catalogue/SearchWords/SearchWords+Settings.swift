@@ -129,7 +129,8 @@ extension SearchWords {
         the client does not wait for the reply before its next request
         """),
     "skew=500ms": SearchWords(
-      phrasings: "the clocks of the replicas are not synchronised"),
+      phrasings: "the clocks of the replicas are not synchronised",
+      related: "each replica reads its own clock"),
     "clock=100ms": SearchWords(
       related: """
         the primary lies about the time that it picks for an operation
@@ -143,6 +144,7 @@ extension SearchWords {
       related: """
         public-key signatures are too slow
         we replace digital signatures with message authentication codes
+        the MAC of a client is valid for some replicas but not for the others
         """),
     "tentative=on": SearchWords(
       names: "execute, executes",
@@ -167,6 +169,7 @@ extension SearchWords {
       phrasings: "the client waits for more replies",
       related: "the client waits for all replies"),
     "digest-replies=on": SearchWords(
-      phrasings: "only one replica sends the full result and the rest send hashes"),
+      phrasings: "only one replica sends the full result and the rest send hashes",
+      related: "the client only gets digests of the result"),
   ]
 }
