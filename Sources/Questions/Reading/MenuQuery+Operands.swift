@@ -196,7 +196,11 @@ extension FreeText.Operand {
 
   var isView: Bool { if case .number = value { precedingWord == "view" } else { false } }
   var sender: Principal? { if case .link(let link) = value { link.from } else { nil } }
-  var isExcluded: Bool { precedingWord.map(Self.exclusions.contains) == true }
+
+  var isExcluded: Bool {
+    guard let precedingWord else { return false }
+    return Self.exclusions.contains(precedingWord)
+  }
 
   /// The operand as a sentence would have it.
   fileprivate var words: String {

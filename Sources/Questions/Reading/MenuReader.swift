@@ -99,9 +99,10 @@ package struct MenuReader: Sendable {
       $0.joiner != .none && isMoment($0.moment, in: context)
     }
     if !hasMoment {
-      if let exact, question.divisions.isEmpty || !exact.actsOnCluster { return exact }
-      let isUnchanged: Bool = question.text == query.text.lowercased()
-      guard !isUnchanged || !question.divisions.isEmpty else { return nil }
+      let isOneClause = question.divisions.isEmpty
+      if let exact, isOneClause || !exact.actsOnCluster { return exact }
+      let wasAlreadyRead = isOneClause && question.text == query.text.lowercased()
+      if wasAlreadyRead { return nil }
     }
     guard let parts = read(question, avoiding: query.namedReplicas, after: [], in: context) else {
       return exact

@@ -57,7 +57,8 @@ extension WhatIfWindow {
 
   private var verbForEnter: String {
     if needsConfirmation { return "choose" }
-    return editor?.repairsActiveFault ?? false ? "repair" : "apply"
+    if let editor, editor.repairsActiveFault { return "repair" }
+    return "apply"
   }
 
   private func line(_ index: Int, _ width: Int, _ scene: Scene) -> [Span] {
