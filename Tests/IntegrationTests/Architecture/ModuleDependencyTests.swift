@@ -70,7 +70,7 @@ import Testing
 
   @Test func `every Swift module has a list of allowed imports`() throws {
     let modules = try RepositoryFiles.entryNames(in: "Sources").filter {
-      !["CSodium", "CTerminal"].contains($0)
+      !["CSodium", "CTerminal", "Manual"].contains($0)
     }
     #expect(modules == Self.allowedImports.keys.sorted())
   }

@@ -2,54 +2,45 @@ import Foundation
 import Testing
 
 @Suite struct `The manual's links` {
-  /// The README, the manual and the module overviews.
+  /// The README, the manual, the module overviews and the other guides that link to them.
   private static func pages() throws -> [ManualPage] {
-    try
-      (["README.md"]
-      + FileManager.default.subpathsOfDirectory(atPath: RepositoryFiles.path("Sources"))
-      .filter { $0.hasSuffix(".md") }.map { "Sources/\($0)" })
-      .map(ManualPage.init(path:))
+    let guides = ["README.md", ".github/CONTRIBUTING.md", "demos/README.md", "Tests/Released/README.md"]
+    return try guides.map { try ManualPage(path: $0) }
+      + ManualPage.all(below: RepositoryFiles.path("Sources"))
   }
 
-  @Test func `every relative link in the manual points to an existing file and heading`() throws {
-    var linkCount = 0
-    for page in try Self.pages() {
-      let folder = page.path.split(separator: "/").dropLast()
-      for link in page.links {
-        linkCount += 1
-        let parts = link.components(separatedBy: "#")
-        let path = parts[0].isEmpty ? page.path : (folder + [parts[0][...]]).joined(separator: "/")
-        #expect(
-          FileManager.default.fileExists(atPath: RepositoryFiles.path(path)), "\(page): \(link)")
-        if parts.count > 1 {
-          #expect(try ManualPage(path: path).anchors.contains(parts[1]), "\(page): \(link)")
-        }
-      }
-    }
-    #expect(linkCount > 100)
+  private func expectThatLinksResolve(in pages: [ManualPage]) {
+    for page in pages { #expect(page.brokenLinks == [], "\(page)") }
+    #expect(pages.flatMap(\.links).count > 200)
   }
 
-  @Test func `links still work after the manual is copied into a release package`() throws {
+  @Test func `every link and picture resolves in the checkout`() throws {
+    expectThatLinksResolve(in: try Self.pages())
+  }
+
+  @Test func `every link and picture resolves in the installed copy`() throws {
     let scratch = try ScratchDirectory()
     let result = try Program.shell("sh .packaging/manual '\(scratch.path)'")
     #expect(result.status == 0, "\(result.output)")
-    #expect(try scratch.text(of: "README.md").contains("](manual/Tutorial.md)"))
-    #expect(try scratch.text(of: "manual/Tutorial.md").contains("](../pictures/tutorial-step.svg)"))
+    #expect(try scratch.text(of: "README.md").contains("](manual/README.md)"))
+    expectThatLinksResolve(in: try ManualPage.all(below: scratch.path))
   }
 
-  @Test func `every manual page is linked from the README or the manual`() throws {
-    let index = try ManualPage("Manual")
-    let tableOfContents = index.text.drop { $0 != "|" }.replacing(
-      "](", with: "](\(ManualPage.folder)/")
-    let readme = try ManualPage(path: "README.md")
-    let rows = readme.text.split(separator: "\n").filter { $0.hasPrefix("| [") }
-    // The README's list of manual pages must agree with the manual's table of contents.
-    #expect(!rows.isEmpty && rows.allSatisfy { tableOfContents.contains($0) })
-    #expect(readme.links.contains("\(ManualPage.folder)/Manual.md"))
-    let linkedPages = try Set(
-      ManualPage.all().flatMap(\.links).map { String($0.prefix { $0 != "#" }) })
-    for name in try RepositoryFiles.entryNames(in: ManualPage.folder) where name != "Manual.md" {
-      #expect(linkedPages.contains(name), "\(name)")
+  @Test func `a link to a missing file or heading is found`() throws {
+    let scratch = try ScratchDirectory()
+    try scratch.createFiles([
+      "manual/a.md": "## One\n[](#one) [](#two) [](../b.md#two) [](../b.md#one) ![](c.svg)",
+      "b.md": "## Two",
+    ])
+    let page = try ManualPage(path: "manual/a.md", root: scratch.path)
+    #expect(page.brokenLinks == ["#two", "../b.md#one", "c.svg"])
+  }
+
+  @Test func `the README links to the manual's contents, which list every page`() throws {
+    #expect(try ManualPage(path: "README.md").links.contains("\(ManualPage.folder)/README.md"))
+    let listedPages = try ManualPage("README").links
+    for name in try RepositoryFiles.entryNames(in: ManualPage.folder) where name != "README.md" {
+      #expect(listedPages.contains(name), "\(name)")
     }
   }
 

@@ -1,8 +1,9 @@
 import Foundation
+import GoldenSupport
 
 /// A Markdown page of the manual, with the examples and links in it.
 struct ManualPage: CustomStringConvertible, Sendable {
-  static let folder = "Sources/pbftscope/Manual.docc"
+  static let folder = "Sources/Manual"
 
   /// A row of a table of examples.
   ///
@@ -17,19 +18,28 @@ struct ManualPage: CustomStringConvertible, Sendable {
     let precedingScenario: String
   }
 
+  /// The folder at which `path` starts: the checkout, or an installed copy of the documents.
+  let root: String
   let path: String
   let text: String
 
-  init(path: String) throws {
+  init(path: String, root: String = Checkout.root) throws {
+    self.root = root
     self.path = path
-    text = try RepositoryFiles.text(of: path)
+    text = try String(contentsOfFile: "\(root)/\(path)", encoding: .utf8)
   }
 
   init(_ name: String) throws { try self.init(path: "\(Self.folder)/\(name).md") }
 
   /// Returns the README and every page of the manual.
   static func all() throws -> [ManualPage] {
-    try RepositoryFiles.manualPaths().map(ManualPage.init(path:))
+    try RepositoryFiles.manualPaths().map { try ManualPage(path: $0) }
+  }
+
+  /// Returns every Markdown file below a folder.
+  static func all(below root: String) throws -> [ManualPage] {
+    try FileManager.default.subpathsOfDirectory(atPath: root).filter { $0.hasSuffix(".md") }
+      .map { try ManualPage(path: $0, root: root) }
   }
 
   var description: String { path }
@@ -42,6 +52,17 @@ struct ManualPage: CustomStringConvertible, Sendable {
   }
 
   var links: [String] { text.matches(of: #/\]\(([^):]+)\)/#).map { String($0.output.1) } }
+
+  /// The links and pictures whose file or heading does not exist.
+  var brokenLinks: [String] { links.filter { !resolves($0) } }
+
+  private func resolves(_ link: String) -> Bool {
+    let parts = link.components(separatedBy: "#")
+    let folder = path.split(separator: "/").dropLast()
+    let target = parts[0].isEmpty ? path : (folder + [parts[0][...]]).joined(separator: "/")
+    guard parts.count > 1 else { return FileManager.default.fileExists(atPath: "\(root)/\(target)") }
+    return (try? ManualPage(path: target, root: root))?.anchors.contains(parts[1]) ?? false
+  }
 
   /// The link anchors (URL fragments) of the page's section headings.
   var anchors: [String] {

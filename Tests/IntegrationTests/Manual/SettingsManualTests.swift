@@ -4,7 +4,7 @@ import Screens
 import Testing
 
 @Suite struct `The manual's Settings page` {
-  static let path = "Sources/pbftscope/Manual.docc/Settings.md"
+  static let path = "Sources/Manual/Settings.md"
   private static let heading = "## Actions\n"
 
   @Test func `the manual's example settings file parses without errors`() throws {

@@ -61,7 +61,7 @@ import Testing
     let page = try RuleCatalogue.markdown(
       ScenarioCorpus.combinedResults.sampleExplanations,
       scenarios: RepositoryFiles.disabledRuleDemos())
-    let cataloguePath = "Sources/pbftscope/Manual.docc/Rules.md"
+    let cataloguePath = "Sources/Manual/Rules.md"
     try expectGolden(page, at: cataloguePath)
   }
 

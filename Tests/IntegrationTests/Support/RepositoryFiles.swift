@@ -51,7 +51,7 @@ enum RepositoryFiles {
 
   /// Returns the paths of the README and the manual's pages, relative to the repository root.
   static func manualPaths() throws -> [String] {
-    let folder = "Sources/pbftscope/Manual.docc"
+    let folder = ManualPage.folder
     return ["README.md"] + (try entryNames(in: folder).map { "\(folder)/\($0)" })
   }
 

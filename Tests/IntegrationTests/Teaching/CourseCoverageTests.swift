@@ -71,7 +71,7 @@ import TmuxSupport
       [Teaching and grading](Teaching-and-grading.md) explains how to present them.
 
       \(parts[0])
-      """, at: "Sources/pbftscope/Manual.docc/Course.md")
+      """, at: "Sources/Manual/Course.md")
   }
 
   @Test func `the README of the demos lists the lessons in their order`() throws {
@@ -87,7 +87,7 @@ import TmuxSupport
 
       These files are built into the program. `pbftscope 2` opens lesson 2, and `pbftscope demos` lists all files by topic.
       [exercises](exercises) has tasks to solve, and [rules](rules) shows what goes wrong without each protocol rule.
-      [Teaching and grading](../Sources/pbftscope/Manual.docc/Teaching-and-grading.md) explains how to present and write lessons.
+      [Teaching and grading](../Sources/Manual/Teaching-and-grading.md) explains how to present and write lessons.
 
       | Lesson | Subject | Minutes |
       |---|---|---|

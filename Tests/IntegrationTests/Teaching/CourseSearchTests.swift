@@ -43,7 +43,7 @@ import Testing
         search.matches(topic.question).prefix(3).contains { lessons[$0].topics.contains(topic) },
         "\(topic)")
     }
-    let table = try RepositoryFiles.text(of: "Sources/pbftscope/Manual.docc/Glossary.md")
+    let table = try RepositoryFiles.text(of: "Sources/Manual/Glossary.md")
       .components(separatedBy: "## ")[1]
     let terms = table.split(separator: "\n").dropFirst(3).map {
       String($0.split(separator: "|")[0])

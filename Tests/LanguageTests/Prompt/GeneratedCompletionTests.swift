@@ -161,7 +161,7 @@ private struct CompletionWalk {
     var root = URL(fileURLWithPath: #filePath)
     for _ in 0..<4 { root.deleteLastPathComponent() }
     let manual = try String(
-      contentsOf: root.appendingPathComponent("Sources/pbftscope/Manual.docc/Scenario-language.md"),
+      contentsOf: root.appendingPathComponent("Sources/Manual/Scenario-language.md"),
       encoding: .utf8)
     let words = manual.matches(of: #/`([^`\n]+)`/#).flatMap { $0.1.split { " []|".contains($0) } }
       .filter { $0.wholeMatch(of: #/[a-z][a-z-]+/#) != nil }.map(String.init)

@@ -9,7 +9,7 @@ import Testing
     var root = URL(fileURLWithPath: #filePath)
     for _ in 0..<4 { root.deleteLastPathComponent() }
     let manualPageURL = root.appendingPathComponent(
-      "Sources/pbftscope/Manual.docc/Scenario-language.md")
+      "Sources/Manual/Scenario-language.md")
     let section = try #require(
       String(contentsOf: manualPageURL, encoding: .utf8).split(separator: "## Other wordings").last)
     let rows = section.split(separator: "\n").filter { $0.hasPrefix("| `") }

@@ -50,7 +50,7 @@ import Testing
 
   @Test
   func `each tab is listed in the manual and has its own keyboard shortcut`() throws {
-    let manual = try Checkout.text(of: "Sources/pbftscope/Manual.docc/Screen-and-keys.md")
+    let manual = try Checkout.text(of: "Sources/Manual/Screen-and-keys.md")
     let documentedTabs = manual.matches(of: #/\| `([A-Z])` \| ([\w ]+) \|/#).map {
       "\($0.output.1) \($0.output.2)"
     }
