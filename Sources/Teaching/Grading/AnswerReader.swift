@@ -47,7 +47,18 @@ struct AnswerReader {
   func readings(of written: Submission.WrittenLine, in world: World, searchesSentences: Bool = true)
     -> [Reading]
   {
-    let context: PromptContext = PromptContext(world)
+    let warnings = written.skipping(written.struckOutText, because: "it is struck out")
+    return readings(ofTextIn: written, PromptContext(world), searchesSentences: searchesSentences)
+      .map { reading in
+        var reading = reading
+        reading.warnings = warnings + reading.warnings
+        return reading
+      }
+  }
+
+  private func readings(
+    ofTextIn written: Submission.WrittenLine, _ context: PromptContext, searchesSentences: Bool
+  ) -> [Reading] {
     let line: AnswerLine = AnswerLine(written.text, in: context)
     guard line.text.contains(where: { $0.isLetter || $0.isNumber }),
       !TextLines.isBlankOrComment(line.text)
@@ -55,9 +66,6 @@ struct AnswerReader {
       return [
         written.skipped(because: line.comment.isEmpty ? "it has no command" : "it is a comment")
       ]
-    }
-    if written.text.trimmed.hasPrefix("~~"), written.text.trimmed.hasSuffix("~~") {
-      return [written.skipped(because: "it is struck out")]
     }
     // At the prompt, `ID=1234` would be a request.
     if line.text.contains("="),

@@ -8,9 +8,9 @@ extension Exercise {
   ///
   /// The grade is marked for review if another reading could change it.
   func grade(_ writtenLines: [Submission.WrittenLine], named name: String) -> Grade {
-    let lines: [Submission.WrittenLine] = writtenLines.prefix(Submission.maxCommands + 1).flatMap {
-      AnswerReader.separatingDependentCommands(of: $0, in: history.world)
-    }
+    let lines: [Submission.WrittenLine] = writtenLines.prefix(Submission.maxCommands + 1)
+      .map { $0.removingStruckOutText(in: history.world) }
+      .flatMap { AnswerReader.separatingDependentCommands(of: $0, in: history.world) }
     var search: AnswerSearch = AnswerSearch(lines, named: name, exercise: self)
     search.runReadings(from: 0)
     let outline: AnswerOutline = search.outline()

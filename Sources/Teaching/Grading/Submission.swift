@@ -18,6 +18,8 @@ package struct Submission: Sendable {
   struct WrittenLine: Sendable {
     let number: Int
     let text: String
+    /// What the student has struck out, once it has been removed from `text`.
+    var struckOutText: String = ""
   }
 
   enum Action: Sendable {

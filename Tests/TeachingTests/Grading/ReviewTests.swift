@@ -189,12 +189,33 @@ import Testing
   }
 
   @Test(arguments: [
-    "~~heal~~\ncrash R0", "<p><del>heal</del></p><p>crash R0</p>",
+    "~~heal~~\ncrash R0", "1. ~~heal~~\n2. crash R0", "~~heal~~ crash R0",
+    "<p><del>heal</del></p><p>crash R0</p>",
     "<p><span style=\"text-decoration: line-through;\">heal</span></p><p>crash R0</p>",
   ])
   func `a command that is struck out earns nothing`(text: String) throws {
     let grade = try Self.partition.get().grade(text)
     #expect(grade.points == 0 && grade.review == nil && grade.commandCount == 1)
+  }
+
+  @Test(arguments: [
+    "1. ~~crash R0~~\n2. heal", "- ~~crash R0~~ heal", "heal ~~crash R0~~",
+    "~~crash R0~~ (wrong)\nheal", "Answer: ~~crash R0~~ ~~crash R1~~ heal",
+    "~~crash R0; recover R0~~\nheal",
+  ])
+  func `a command that is struck out costs nothing, and is reported`(text: String) throws {
+    let grade = try Self.partition.get().grade(text)
+    #expect(grade.points == 5 && grade.review == nil && grade.commandCount == 1, "\(grade)")
+    #expect(grade.warnings.contains { $0.text.hasSuffix("because it is struck out") })
+  }
+
+  @Test func `the marks for struck-out text can be part of a value`() throws {
+    let exercise = try Exercise(
+      """
+      task "Store the value."
+      goal R1 holds x ~~a~~
+      """)
+    #expect(exercise.grade("1. request alice put x ~~a~~").hasFullMarks)
   }
 
   @Test(arguments: [
