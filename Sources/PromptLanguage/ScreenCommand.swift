@@ -50,7 +50,7 @@ package enum ScreenCommand: Hashable, Sendable {
       ],
       .timeTravel: [
         record(.replay, "run again from step 0"),
-        record(.questions, "list this session's questions"), playAnswerRecord,
+        record(.questions, "list this session's what-if questions"), playAnswerRecord,
       ],
       .display: inspectionRecords + appearanceRecords,
       .teaching: [
@@ -68,7 +68,7 @@ package enum ScreenCommand: Hashable, Sendable {
       Operand("N") {
         try $0.expectNumber(as: "a question", "a number from the list of `questions`")
       }),
-    help: "go through the answer to a question in rounds", example: "play-answer",
+    help: "play a what-if question's answer round by round", example: "play-answer",
     as: Self.playAnswer)
 
   private static let partsRecord: Record = Record(

@@ -39,8 +39,8 @@ package enum FileCommand: Hashable, Sendable {
     CommandRecord(
       syntax: "open DEMO;open \"FILE\";open again", help: "open another demo, scenario or session",
       details:
-        "A lesson's number is enough, and `again` restarts this one. On the screen or in a lecture, `reload` "
-        + "keeps the stop.",
+        "A lesson's number is enough. `open again` restarts the current file. On the screen or in a lecture, "
+        + "`reload` reads the file again and stays at the current stop.",
       example: "open 2-primary-crash;open again"
     ) { try $0.parseOpenArgument() },
     CommandRecord(

@@ -49,7 +49,7 @@ package enum SearchCommand: Hashable, Sendable {
     ) { try $0.searchCommand() },
     CommandRecord(
       "needed", .optional(.condition),
-      help: "find the faults on this branch that a condition needs",
+      help: "find which faults of this branch make a condition true",
       example: "needed R3 crashed;needed view 1", after: "crash R3"
     ) { .findNecessaryFaults($0 ?? defaultGoal) },
   ]
@@ -59,7 +59,8 @@ package enum SearchCommand: Hashable, Sendable {
     .optional(
       Operand("STEP") { try $0.expectNumber(as: "a step", "the step of a command, such as 12") }),
     help: "take a fault back, and replay the other commands on a new branch",
-    details: "The default is the next command, or else the latest fault.",
+    details:
+      "Without STEP, it removes the command at the next step if there is one, and otherwise the latest fault.",
     example: "retract;retract 2", after: "crash R3"
   ) { .replayWithoutCommand(step: $0) }
 

@@ -19,13 +19,13 @@ extension Alteration {
     Record("n", .sequence, help: "change the sequence number") { .sequence($0) },
     Record(syntax: "digest DIGEST", help: "change the digest") { .digest(try $0.digestName()) },
     Record("sender", .replica, help: "change the claimed sender") { .sender($0) },
-    Record("drop", help: "withhold it") { .withheld },
+    Record("drop", help: "withhold the message") { .withheld },
   ]
 
   private static let messageRecords: [Record] = [
     Record("result", .result, help: "change the result in a REPLY") { .result($0) },
     Record("repeat", .time, help: "send a second copy after this delay") { .repeated(after: $0) },
-    Record("stale", help: "replace it with an earlier message") { .stale },
+    Record("stale", help: "replace the message with an earlier one") { .stale },
     Record(
       "corrupt", help: "corrupt some bytes",
       details: "This is a network fault, so it works on any message."

@@ -15,7 +15,8 @@ extension Command {
     Record(
       syntax: "run TIME;run until CONDITION [within TIME]",
       help: "run for a time, or until a condition holds",
-      details: "Without `within`, it gives up after 600 s or 100,000 events.",
+      details:
+        "Without `within`, `run until` gives up after 600 simulated seconds or 100,000 events.",
       example: "run 1s;run until executed 1"
     ) { try $0.runCommand() },
     Record(
@@ -61,6 +62,8 @@ extension Command {
     Record(
       syntax: "timers tie;timers spread [TIME]",
       help: "make the view-change timers expire together or in turn",
+      details:
+        "With `tie`, the running timers expire at the same time, and with `spread` one after another.",
       example: "timers spread 300ms", after: "crash R0;crash R3;run 1.5s"
     ) { .spreadTimers(by: try $0.gapBetweenTimers()) },
     Record(
@@ -74,9 +77,10 @@ extension Command {
       syntax: "equivocate REPLICA [REQUEST>REPLICAS ...] [votes];equivocate REPLICA with REPLICA;"
         + "equivocate REPLICA against REPLICA",
       help: "make a replica send conflicting messages to two groups",
-      details: "With `votes`, a primary also votes for each proposal. `with` makes a backup "
-        + "collude with a primary that equivocates. Any other backup sends false votes to the replica "
-        + "after `against`, or else to those whose number is above n / 2. "
+      details: "A primary proposes different requests, and with `votes` it also votes for each. "
+        + "A backup sends false votes: to the replica named after `against`, or else to the replicas "
+        + "numbered above n / 2. `equivocate R1 with R0` makes the backup R1 collude with R0, a primary "
+        + "that equivocates. "
         + "`with` and `against` need PBFT.",
       example: "equivocate $replica;equivocate R0 alice/2>R1,R2 bob/1>R3 votes"
     ) {

@@ -84,31 +84,35 @@ extension Condition {
       syntax: "disk CONDITION", help: "has stored this phase, view or checkpoint on disk",
       example: "R1 disk prepared 1", needs: .capability(.certificates)
     ) { try $0.diskCondition() },
-    record(.c, "its last VIEW-CHANGE has this replica's CHECKPOINT", example: "not R1 C R2"),
+    record(.c, "its last VIEW-CHANGE has the named replica's CHECKPOINT", example: "not R1 C R2"),
     record(.p, "its last VIEW-CHANGE has a certificate for this seq", example: "R1 P 1"),
-    record(.v, "its NEW-VIEW has this replica's VIEW-CHANGE", example: "R1 V R2"),
+    record(.v, "its NEW-VIEW has the named replica's VIEW-CHANGE", example: "R1 V R2"),
     record(.o, "its NEW-VIEW has a PRE-PREPARE for this seq", example: "not R1 O empty"),
   ]
 
   private static let ruleRecords: [Record] = [
     Record(
-      syntax: "accepted RULE;accepted SEQ [DIGEST]", help: "this rule has been satisfied",
-      details: "In Multi-Paxos, `accepted 1` is a phase.", example: "R3 accepted join"
+      syntax: "accepted RULE;accepted SEQ [DIGEST]", help: "has passed this rule's check",
+      details:
+        "In Multi-Paxos, `accepted 1` means that the replica has accepted a value for seq 1.",
+      example: "R3 accepted join"
     ) { try $0.acceptedCondition() },
     Record(
       "refused", .rule, .scope, help: "has rejected a message under this rule",
       example: "not R3 refused within-watermarks", as: Condition.refused),
     Record(
-      "not yet", .rule, .scope, help: "this rule has had to wait", example: "R3 not yet join",
+      "not yet", .rule, .scope, help: "has had to wait for this rule's condition",
+      example: "R3 not yet join",
       as: Condition.notYet),
     Record(
-      "nothing new", .rule, .scope, help: "this rule has ignored a duplicate or late message",
+      "nothing new", .rule, .scope, help: "has ignored a duplicate or late message under this rule",
       example: "not R3 nothing new from-primary", as: Condition.nothingNew),
   ]
 
   private static let sentRecord: Record = Record(
     syntax: "sent TYPE [LINK] [=|<=|>= COUNT]", help: "has sent such messages",
-    details: "Each receiver counts, and so do lost messages. The default is at least one.",
+    details:
+      "Without a count, one is enough. A multicast counts once for each receiver, and lost messages count too.",
     example: "R1 sent VIEW-CHANGE v1 and sent PREPARE R1>* n1 <= 3"
   ) { try $0.sentCondition($0.subject) }
 

@@ -24,7 +24,8 @@ extension Scenario.Statement {
       example: "expect $replica executed 1", as: Self.expect),
     Record(
       "control", .condition, help: "check a condition in a run with all rules enabled",
-      details: "In a rule's demo, this is the check for `run --with-rules`.",
+      details:
+        "It takes the place of `expect` when `pbftscope run --with-rules` plays a rule's demo.",
       example: "control not violated", as: Self.expectWithAllRules),
   ]
 
@@ -52,7 +53,8 @@ extension Scenario.Statement {
     Record(
       syntax: "terminal \"TEXT\" [plain \"TEXT\"]",
       help: "add text about keys or tabs to the end of the next stop",
-      details: "Web pages leave it out, and plain mode prefers the second text.",
+      details:
+        "Exported web pages leave it out. Plain mode shows the text after `plain`, if there is one.",
       example: "terminal \"Press c to crash the selected replica.\""
     ) {
       .lesson(
@@ -73,7 +75,8 @@ extension Scenario.Statement {
     Record("stop", .optional(.text), help: "show the text so far, and wait", as: Self.lessonStop),
     Record(
       "ask", .text, help: "ask a question",
-      details: "Commands between `ask` and `reveal` make it a prediction.",
+      details:
+        "Commands between `ask` and `reveal` run after the user has answered, so the user predicts their result.",
       example: "ask \"How many more PREPAREs does R1 need?\""
     ) { .lesson(.ask($0)) },
     Record("reveal", .optional(.text), help: "show the answer, and then the text") {
@@ -143,7 +146,8 @@ extension Scenario.Statement {
     Record(
       syntax: "keep [POINTS] [\"TEXT\"] CONDITION",
       help: "give points if the condition stays true from the task until every goal is reached",
-      details: "If the task has a `goal`, they count only when one is reached.",
+      details:
+        "If the task has a `goal`, these points count only once at least one goal is reached.",
       example: "keep 1 \"No invariant is violated\" not violated"
     ) { .lesson(.goal(try $0.goal(mustHoldThroughout: true))) },
     Record(

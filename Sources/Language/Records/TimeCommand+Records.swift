@@ -30,7 +30,8 @@ extension TimeCommand {
     ) { try $0.gotoCommand() },
     Record(
       syntax: "break CONDITION;break off [CONDITION]",
-      help: "pause whenever a condition becomes true", details: "This works in both directions.",
+      help: "pause whenever a condition becomes true",
+      details: "The run pauses whether it goes forwards or backwards.",
       example: "break $replica executed 1;break off"
     ) {
       $0.consume("off", "remove all breakpoints, or the one with this condition")
@@ -63,7 +64,9 @@ extension NavigationTarget {
   package static let table: CommandTable<NavigationTarget> = CommandTable([
     CommandRecord("phase", help: "a sequence number first reaches a phase") { .phase },
     CommandRecord("round", help: "a round ends, such as the backups' timeouts") { .round },
-    CommandRecord("event", help: "any of these kinds except a phase, a round or a note") { .event },
+    CommandRecord("event", help: "any listed event other than a phase, a round or a note") {
+      .event
+    },
     CommandRecord("view", help: "the first replica enters a view") { .view },
     CommandRecord("refusal", help: "a rule rejects a message") { .refusal },
     CommandRecord("violation", help: "an invariant is violated") { .violation },

@@ -112,7 +112,7 @@ struct ExportCommand: ParsableCommand {
       model, as: format, name: defaultExportTitle(of: file), options: options)
     if loadedRun.lecture != nil, !job.isOfList {
       throw fail(
-        "\(file): a lecture is exported whole, as .html; for anything else, go to a part and use `:export`"
+        "\(file): a lecture is exported whole, as .html or .pbft; for anything else, go to a part and use `:export`"
       )
     }
     try write(job, of: file, to: outputFile)

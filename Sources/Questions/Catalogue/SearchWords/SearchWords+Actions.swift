@@ -15,7 +15,7 @@ extension SearchWords {
 
   static let undo: SearchWords = SearchWords(keywords: "revert")
 
-  static let retract: SearchWords = SearchWords(keywords: "undo")
+  static let retract: SearchWords = SearchWords(keywords: "undo, take back")
 
   static let startOver: SearchWords = SearchWords(
     names: "start",
