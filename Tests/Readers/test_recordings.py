@@ -46,7 +46,7 @@ class CastTest(ReaderTest):
 
 
 class AnimationTest(BrowserTest):
-    def test_the_view_change_of_the_readme_is_played_from_start_to_end(self):
+    def test_the_view_change_of_the_manual_is_played_from_start_to_end(self):
         path = Path("demos/pictures/animation.svg").resolve()
         run("rsvg-convert", path, "-o", PICTURES / "animation.svg.png")
         self.open(path, size=(740, 450))

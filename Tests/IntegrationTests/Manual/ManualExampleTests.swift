@@ -108,23 +108,26 @@ import Testing
     #expect(Setting.allCases.map(\.keyword).filter { !documentedWords.contains($0) } == [])
   }
 
-  @Test func `each tutorial screenshot is generated from the key presses described before it`()
-    throws
-  {
+  @Test(arguments: [("README.md", 2), ("\(ManualPage.folder)/Tutorial.md", 7)])
+  func `a screenshot is generated from the key presses described before it`(
+    path: String, expectedCount: Int
+  ) throws {
     let screenshotList = try RepositoryFiles.text(of: "demos/pictures/list")
     var (keys, screenshotCount) = ([String](), 0)
-    for line in try ManualPage("Tutorial").text.split(separator: "\n") {
-      if line.hasPrefix("Press ") {
-        keys += ManualPage.codeSpans(line.prefix { $0 != "." }).map {
+    for line in try ManualPage(path: path).text.split(separator: "\n") {
+      if line.hasSuffix("Start over with Ctrl-R.") {
+        keys = []
+      } else if let presses = line.prefixMatch(of: #/(?:\d\. )?Press ([^.]*)/#)?.output.1 {
+        keys += ManualPage.codeSpans(presses).map {
           ["→": "right", "↓": "down", "Enter": "enter", "Space": "space"][$0] ?? $0
         }
-      } else if let name = line.firstMatch(of: #/pictures\/(.+)\.svg/#)?.output.1 {
+      } else if !keys.isEmpty, let name = line.firstMatch(of: #/pictures\/(.+)\.svg/#)?.output.1 {
         screenshotCount += 1
         let arguments = "--size 80x24 --keys \"\(keys.joined(separator: " "))\"\n"
         #expect(screenshotList.contains("\(name) demos/pictures/tutorial.session \(arguments)"))
       }
     }
-    #expect(screenshotCount == 7)
+    #expect(screenshotCount == expectedCount)
   }
 
   @Test func `the tutorial's saved session produces the same output as a new session`()

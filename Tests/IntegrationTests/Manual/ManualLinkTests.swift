@@ -4,7 +4,9 @@ import Testing
 @Suite struct `The manual's links` {
   /// The README, the manual, the module overviews and the other guides that link to them.
   private static func pages() throws -> [ManualPage] {
-    let guides = ["README.md", ".github/CONTRIBUTING.md", "demos/README.md", "Tests/Released/README.md"]
+    let guides = [
+      "README.md", ".github/CONTRIBUTING.md", "demos/README.md", "Tests/Released/README.md",
+    ]
     return try guides.map { try ManualPage(path: $0) }
       + ManualPage.all(below: RepositoryFiles.path("Sources"))
   }

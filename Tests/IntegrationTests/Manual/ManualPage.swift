@@ -60,7 +60,9 @@ struct ManualPage: CustomStringConvertible, Sendable {
     let parts = link.components(separatedBy: "#")
     let folder = path.split(separator: "/").dropLast()
     let target = parts[0].isEmpty ? path : (folder + [parts[0][...]]).joined(separator: "/")
-    guard parts.count > 1 else { return FileManager.default.fileExists(atPath: "\(root)/\(target)") }
+    guard parts.count > 1 else {
+      return FileManager.default.fileExists(atPath: "\(root)/\(target)")
+    }
     return (try? ManualPage(path: target, root: root))?.anchors.contains(parts[1]) ?? false
   }
 

@@ -34,7 +34,8 @@ import Testing
     throws
   {
     let files = try RepositoryFiles.entryNames(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
-    let names = try Self.screenshotList().map { "\($0.name).svg" }
+    let names =
+      try Self.screenshotList().map { "\($0.name).svg" } + [`The README's animation`.fileName]
     #expect(files == names.sorted())
     let documentationText = try RepositoryFiles.manualPaths().map {
       try RepositoryFiles.text(of: $0)
