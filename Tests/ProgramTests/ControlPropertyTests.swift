@@ -21,7 +21,7 @@ import Testing
       .shiftRight, .function(9), .control("g"),
     ]
 
-  @Test(arguments: Seeds.sweep(1...120, atLeast: 16))
+  @Test(arguments: Seeds.sweep(1...120, atLeast: Self.starts.count))
   func `Space, undo, redo and Ctrl-R keep their promises, and no key is swallowed`(seed: UInt64)
     throws
   {

@@ -79,7 +79,7 @@ import Testing
       .delete, .shiftRight, .function(9), .character(" "), .character("0"), .character("c"),
       .character("j"), .character("/"),
     ]
-    for key in keys {
+    for key in Sweep.sample(keys, offset: opening.count) {
       var driver = start
       // The second press meets the end of a list, or a value that is already set.
       for _ in 1...2 where !driver.model.tabTakesKeys {

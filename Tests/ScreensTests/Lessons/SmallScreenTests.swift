@@ -54,7 +54,10 @@ import Testing
   @Test(arguments: sizes)
   func `all text and every choice of every stop can be reached`(columns: Int, rows: Int) throws {
     var (stopCount, pageCount) = (0, 0)
-    for path in try Self.paths() {
+    // The introduction has the most stops, and only lesson 32 has one that takes two pages at 70x20.
+    let kept = ["demos/0-introduction.pbft", "demos/32-byzantine-fault-compared.pbft"]
+    let others = try Self.paths().filter { !kept.contains($0) }
+    for path in kept + Sweep.sample(others, offset: rows) {
       var driver = try ScreenDriver.demo(path)
       driver.resize(columns, rows)
       let lesson = try #require(driver.model.lesson)
@@ -66,7 +69,7 @@ import Testing
         stopCount += 1
       }
     }
-    #expect(stopCount > 450)
+    #expect(stopCount > Sweep.threshold(450))
     #expect((pageCount > stopCount) == (columns < 80))
   }
 

@@ -17,10 +17,11 @@ import Testing
     let columns: [LogAxis.Column]
     /// The sequence numbers that have a cell for another reason than their page.
     let hasConflict: Bool
+    let screen: CellBuffer
 
     init(_ driver: ScreenDriver) {
       let grid = driver.logGrid
-      let screen = draw(driver.model, driver.size)
+      screen = grid.screen
       columns = grid.columns.filter { !$0.isFolded }
       hasConflict = grid.heading.contains(#/≠|FORK|CONFLICT/#)
       for (index, row) in grid.rows.enumerated() { rows["log \(index)"] = row.y }
@@ -46,36 +47,39 @@ import Testing
   func `no log, lane or column moves without a reason`(
     cluster: (settings: String, columns: Int, rows: Int), seed: Int
   ) throws {
+    try compareFrames(cluster: cluster, seed: seed, count: Sweep.count(80, atLeast: 32))
+  }
+
+  private func compareFrames(
+    cluster: (settings: String, columns: Int, rows: Int), seed: Int, count: Int
+  ) throws {
     var run = try RandomRun(cluster.settings, seed: seed)
     run.driver.resize(cluster.columns, cluster.rows)
     var before = Places(run.driver)
-    var screenBefore = ""
-    for frame in 0..<80 {
+    for frame in 0..<count {
       if frame % 8 == 7 { run.advance() }
       if !run.driver.model.isRunning { run.driver.type(".") }
       for _ in 0..<6 { _ = run.driver.model.update(.tick) }
       let after = Places(run.driver)
-      let screen = draw(run.driver.model, run.driver.size).text
+      var bothScreens: String { "\(before.screen.text)\n\(after.screen.text)" }
       for (name, y) in after.rows
       where !name.hasPrefix("client ") || after.clients == before.clients {
-        try #require(before.rows[name] == y, "\(name)\n\(screenBefore)\n\(screen)")
+        try #require(before.rows[name] == y, "\(name)\n\(bothScreens)")
       }
       if !before.hasConflict, !after.hasConflict, !mustMove(before.columns, run.driver) {
         try #require(
           after.columns.map(\.x) == before.columns.map(\.x)
             && after.columns.map(\.sequences) == before.columns.map(\.sequences),
-          "\n\(screenBefore)\n\(screen)")
+          "\n\(bothScreens)")
       }
       before = after
-      screenBefore = screen
     }
     #expect(run.driver.model.world.lastSequence.number > 1)
   }
 
   /// In this run, H goes from 95 to 100 while the page stays.
   @Test func `no column moves when the high watermark gains a digit`() throws {
-    try `no log, lane or column moves without a reason`(
-      cluster: ("clients=4 batch=2", 100, 34), seed: 4)
+    try compareFrames(cluster: ("clients=4 batch=2", 100, 34), seed: 4, count: 80)
   }
 
   /// Whether the newest window or, if that is too long, the cluster's work has left the cells.

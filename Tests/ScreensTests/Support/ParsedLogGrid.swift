@@ -37,6 +37,8 @@ struct ParsedLogGrid {
     subscript(n: Int) -> Entry? { entries.first { $0.sequences.contains(n) } }
   }
 
+  /// The whole screen from which the grid was read.
+  let screen: CellBuffer
   private(set) var rows: [Row] = []
   private(set) var heading = ""
   private(set) var columns: [LogAxis.Column] = []
@@ -49,7 +51,7 @@ struct ParsedLogGrid {
   ]
 
   init(_ model: Model, _ size: Size) {
-    let screen = draw(model, size)
+    screen = draw(model, size)
     let scene = Scene(model.resized(to: size))
     let layout = ClusterDrawing(scene: scene).clusterLayout(BodyLayout(scene).tabContent)
     let regions = parts(of: model, size).filter { $0.name == "logs" }.map(\.region)

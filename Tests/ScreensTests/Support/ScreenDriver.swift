@@ -184,7 +184,8 @@ extension String {
   /// Returns whether this screen text contains the words, ignoring line breaks, extra spaces,
   /// vertical borders and the padding of a cell within its brackets.
   func containsWords(_ words: String) -> Bool {
-    replacing("\n▌", with: "\n").replacing(#/[\s┃│]+/#, with: " ")
+    let pieces = replacing("\n▌", with: "\n").split { $0.isWhitespace || $0 == "┃" || $0 == "│" }
+    return " \(pieces.joined(separator: " ")) "
       .replacing("‹ ›", with: "‹›").replacing("‹ ", with: "‹").replacing(" ›", with: "›")
       .contains(words.replacing("‹ ›", with: "‹›"))
   }

@@ -13,6 +13,9 @@ import Testing
     let plan = TrafficPlan(seed: seed)
     var driver = try ScreenDriver(plan.settings)
     var judge = FrameJudge()
+    // Every cluster of the plans is needed at any scale, so a small scale skips frames instead.
+    let judgedFrames = Set(Sweep.sample(0..<5, offset: Int(seed)))
+    var frame = 0
     driver.type("a")
     for (pause, line) in plan.commands + [(5_000, "load off")] {
       let end = driver.model.world.now + .milliseconds(pause)
@@ -20,7 +23,8 @@ import Testing
       while driver.model.world.now < end {
         wallMicroseconds += try #require(driver.model.tickInterval, "\(plan)").microseconds
         _ = driver.model.update(.tick)
-        let problems = judge.problems(in: driver)
+        frame += 1
+        let problems = judgedFrames.contains(frame % 5) ? judge.problems(in: driver) : []
         try #require(problems.isEmpty, "\(plan)\n\(driver.text)")
         try #require(wallMicroseconds < 2_000_000 || driver.model.notice?.kind != .echo)
       }

@@ -18,6 +18,21 @@ extension ScreenDriver {
     }
   }
 
+  /// Opens the What if menu and types a text, but searches only after its last character.
+  ///
+  /// A search after every key would take most of the time of a test with long sentences.
+  mutating func searchMenu(for text: String) {
+    type("b")
+    for character in text.dropLast() {
+      if let echo = model.echoing(.key(.character(character))) {
+        model = echo
+      } else {
+        press(.character(character))
+      }
+    }
+    type(String(text.suffix(1)))
+  }
+
   /// Opens the cluster or the demo that a question needs.
   mutating func perform(_ effect: UpdateEffect) throws {
     guard case .askInNewSession(let session) = effect else { return }

@@ -16,7 +16,8 @@ import Testing
   private func ask(_ text: String, in settings: String = "") throws -> ScreenDriver {
     var driver = try ScreenDriver(settings)
     var plain = driver
-    try driver.ask("b\(text)\n")
+    driver.searchMenu(for: text)
+    try driver.ask("\n")
     try plain.perform(plain.model.handleLine("what-if " + text) { _ in })
     #expect(driver.model.tabTakesKeys && plain.model.world == driver.model.world)
     return driver
@@ -66,7 +67,7 @@ import Testing
     text: String, clause: Int, shown: String, changed: String
   ) throws {
     var driver = try ScreenDriver("")
-    try driver.ask("b" + text)
+    driver.searchMenu(for: text)
     try driver.focus(on: .field(.time, clause: clause))
     driver.expectPhrases([shown])
     try driver.ask("2\n")
@@ -162,7 +163,7 @@ import Testing
     var driver = try ScreenDriver(settings)
     var plain = driver
     #expect(plain.plainAnswer("what-if " + text).contains(reason) && plain.model.history.end == 1)
-    try driver.ask("b" + text)
+    driver.searchMenu(for: text)
     driver.expectPhrases([reason])
     #expect(driver.press(.enter) == .none && driver.model.history.end == 1)
   }
@@ -186,7 +187,7 @@ import Testing
   {
     var driver = try ScreenDriver("", fault, "run 100ms")
     var withSetUp = driver
-    try driver.ask("bR2 crashes after R1 has prepared")
+    driver.searchMenu(for: "R2 crashes after R1 has prepared")
     #expect(driver.plannedLines == "run until R1 prepared 1; crash R2")
     try withSetUp.ask("b2")
     for title in ["the primary propose a request", "the replicas vote for a request"] {
