@@ -46,6 +46,14 @@ import Testing
     }
   }
 
+  /// A row that is wrapped like prose ends its table on a git host.
+  @Test func `every row of a table is on one line`() throws {
+    for page in try Self.pages() {
+      let rows = page.text.split(separator: "\n").filter { $0.hasPrefix("| ") }
+      #expect(rows.filter { !$0.hasSuffix("|") } == [], "\(page)")
+    }
+  }
+
   @Test func `every source file that the manual names exists`() throws {
     let files =
       try RepositoryFiles.swiftFiles(in: "Sources") + RepositoryFiles.swiftFiles(in: "Tests")
