@@ -106,6 +106,7 @@ extension Condition {
       as: Condition.notYet),
     Record(
       "nothing new", .rule, .scope, help: "has ignored a duplicate or late message under this rule",
+      details: "The example checks that R3 has ignored no message under the rule `from-primary`.",
       example: "not R3 nothing new from-primary", as: Condition.nothingNew),
   ]
 

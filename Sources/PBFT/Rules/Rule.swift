@@ -648,7 +648,7 @@ extension RuleDefinition {
     case .regularViewChange:
       RuleDefinition(
         name: "regular-view-change", title: "Regular view change", source: .addition,
-        "A set time after it executes a view's first new request, a replica sends a VIEW-CHANGE for the next view. A primary that stays just under the timeout thus loses its role, and so does a correct one.",
+        "A set time after it executes a view's first new request, a replica sends a VIEW-CHANGE for the next view. This replaces a faulty primary that is always just fast enough to avoid the timeout, but it replaces correct primaries too.",
         protocols: [.pbft], topic: .viewChanges, purpose: .liveness,
         reportedValueKinds: [.ownView, .view, .duration], feature: .regularViewChanges)
     case .durablePrePrepared:

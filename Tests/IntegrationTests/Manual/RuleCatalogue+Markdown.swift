@@ -23,8 +23,8 @@ extension RuleCatalogue {
 
     Every protocol rule, invariant, reason for waiting and Byzantine behaviour in PBFTScope.
 
-    A test generates this page from the source code. Each example is the first message of its kind
-    from running the demos and the test scenarios.
+    A test generates this page from the source code. Each example is a sentence that the program shows
+    in one of the demos or test scenarios, so its replicas and numbers are those of that run.
 
     ## How to read an entry
 
@@ -42,17 +42,18 @@ extension RuleCatalogue {
     | membership | An added rule for reconfiguration, which adds or removes replicas. An epoch is the period of one membership |
 
     A rule protects safety (no wrong results), liveness (every request is executed promptly) or
-    resources (bounded memory and work). A redundant rule has no known failure without it.
+    resources (bounded memory and work). A rule is called redundant if no failure is known without it.
 
-    The examples are labelled with the outcome of the check:
+    A count such as "2 of 3" means that 2 are present and 3 are needed. In the examples f = 1, unless
+    they say otherwise. Each example is labelled with the outcome of the check:
 
     | Outcome | Meaning |
     |---|---|
-    | Accepted | The message counts, or the rule's condition is met |
-    | Buffered | The replica stores the message but does not count it yet |
-    | Rejected | The message breaks the rule |
-    | Not yet | The rule's condition is not met yet |
-    | Ignored | The message is a duplicate or arrived too late to matter |
+    | accepted | The message counts, or the rule's condition is met |
+    | buffered | The replica stores the message but does not count it yet |
+    | rejected | The message breaks the rule |
+    | waiting, or nothing to do | The rule's condition is not met, so the replica does not act on it. The screen says "not yet". |
+    | ignored | The message is a duplicate or arrived too late to matter |
     """
 
   private static func ruleSectionLines(_ examples: RuleExampleSentences, _ scenarios: [String])
@@ -71,7 +72,7 @@ extension RuleCatalogue {
         lines.append("- Cannot be disabled because \(reason).")
       }
       if let redundancyReason = rule.redundancyReason {
-        lines.append("- Redundant because \(redundancyReason).")
+        lines.append("- No failure is known without this rule, because \(redundancyReason).")
       }
       for scenario in scenarios where isDemo(of: rule, path: scenario) {
         lines.append("- Demo without this rule: `\(scenario)`.")
@@ -88,10 +89,13 @@ extension RuleCatalogue {
     if let kinds = messageKindsText(checkedBy: rule) { lines.append("- Applies to \(kinds).") }
     for verdict in [Verdict.accepted, .kept, .refused, .notYet, .nothingNew] {
       guard let example = examples[rule, verdict] else { continue }
-      let label: String = verdict.label
-      lines.append("- " + capitalised(example.hasPrefix(label) ? example : "\(label): \(example)"))
+      lines.append("- Example (\(situation(of: verdict))): \(example)")
     }
     return lines
+  }
+
+  private static func situation(of verdict: Verdict) -> String {
+    verdict == .notYet ? "waiting, or nothing to do" : verdict.label
   }
 
   private static var invariantSectionLines: [String] {
@@ -152,9 +156,5 @@ extension RuleCatalogue {
     guard name.hasPrefix(rule.name) else { return false }
     let suffix = name.dropFirst(rule.name.count)
     return suffix.allSatisfy { $0 == "-" || $0.isNumber }
-  }
-
-  private static func capitalised(_ text: String) -> String {
-    text.prefix(1).uppercased() + text.dropFirst()
   }
 }

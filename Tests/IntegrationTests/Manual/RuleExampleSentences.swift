@@ -37,7 +37,11 @@ struct RuleExampleSentences: Hashable, Sendable {
       // If another protocol shares a rule with PBFT, take the example from a PBFT run.
       guard formatter.protocol == .pbft || !conclusion.rule.applies(to: .pbft) else { return }
       let key = RuleResult(conclusion.rule, conclusion.verdict)
-      if sentencesByResult[key] == nil { sentencesByResult[key] = formatter.sentence(conclusion) }
+      guard sentencesByResult[key] == nil else { return }
+      let sentence = formatter.sentence(conclusion)
+      let f = formatter.cluster.faultsTolerated
+      let countDependsOnF = sentence.contains("f + 1") || sentence.contains("2f")
+      sentencesByResult[key] = sentence + (f != 1 && countDependsOnF ? ". Here f = \(f)." : "")
     }
   }
 
