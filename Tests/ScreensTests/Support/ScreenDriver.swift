@@ -37,9 +37,11 @@ struct ScreenDriver {
     for character in text { press(.character(character)) }
   }
 
-  /// Types a command after `:` and enters it.
+  /// Opens the prompt with `:`, and enters a command.
   mutating func command(_ line: String) {
-    type(":" + line)
+    type(":")
+    // Typing would offer completions after every character, which only some tests look at.
+    if model.isPromptOpen { model.prompt.replace(with: line) } else { type(line) }
     press(.enter)
   }
 

@@ -53,13 +53,15 @@ extension ScreenDriver {
     return driver
   }
 
+  private static let ruleDemos = Rule.allCases.map {
+    DemoFile(
+      name: $0.name, path: "demos/rules/\($0.name).pbft", title: "", lessonStopCount: 1,
+      kind: .rule)
+  }.filter { (try? Checkout.text(of: $0.path)) != nil }
+
   static func withRuleDemos() throws -> ScreenDriver {
     var driver = try ScreenDriver("")
-    driver.model.scenarioLibrary.demos = Rule.allCases.map {
-      DemoFile(
-        name: $0.name, path: "demos/rules/\($0.name).pbft", title: "", lessonStopCount: 1,
-        kind: .rule)
-    }.filter { (try? Checkout.text(of: $0.path)) != nil }
+    driver.model.scenarioLibrary.demos = ruleDemos
     return driver
   }
 
