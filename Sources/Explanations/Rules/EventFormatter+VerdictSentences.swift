@@ -630,22 +630,23 @@ extension EventFormatter {
       let epochMismatchReason =
         RuleValueFormatter.replicaName(facts[.replica]).map {
           "\($0) is not a member in this epoch"
-        }
-        ?? "the receiver is in \(facts.ownViewText), and \(facts.viewText) belongs to a different epoch"
+        } ?? facts.epochMismatchText
       return VerdictSentences(
-        accepted: "from \(facts.viewText) onwards, only votes from members of the new epoch count",
+        accepted: "from now on, only votes from members of \(facts.epochText) count",
         buffered: "\(epochMismatchReason), so the receiver asks for proof of the new membership",
         refused: epochMismatchReason,
         ignored:
-          "the epoch of \(facts.viewText) has ended, and the sequence number is already decided",
+          "\(facts.epochText) has ended, and the sequence number is already decided",
         shortRejectionReasons: ["wrong epoch"])
     case .epochProof:
       let tallyText = facts.voteCountText(.stable, "CHECKPOINTs from the previous members")
       return VerdictSentences(
-        accepted: "the new membership is proven, so the receiver moves to \(facts.viewText)",
-        buffered: "\(tallyText), but the receiver can still execute \(facts.sequenceText) itself",
-        refused: "\(tallyText), so the membership of \(facts.viewText) is not proven",
-        ignored: "the receiver has already reached \(facts.viewText)",
+        accepted: "the new membership is proven, so the receiver moves to \(facts.epochText)",
+        buffered:
+          "\(tallyText), but the receiver first tries to finish its epoch by executing up to "
+          + facts.sequenceText,
+        refused: "\(tallyText), so the membership of \(facts.epochText) is not proven",
+        ignored: "the receiver has already reached \(facts.epochText)",
         shortRejectionReasons: ["invalid proof", "bad proof"])
     case .stayUntilTakenOver:
       let tallyText = facts.voteCountText(.quorum, "new members")
@@ -654,15 +655,15 @@ extension EventFormatter {
         refused: "\(tallyText) have the state, so the departing replica keeps serving it")
     case .oldKeysErased:
       return VerdictSentences(
-        accepted: "the replica erases its key for the epoch before \(facts.viewText)",
+        accepted: "\(facts.epochText) has started, so the replica erases its old key",
         refused: "the replica needs its key until the next epoch starts",
         shortRejectionReasons: ["old key"])
     case .repliesOfEpoch:
       return VerdictSentences(
-        accepted: "from \(facts.viewText) onwards, the client counts only replies from that epoch",
+        accepted: "the client now counts only replies from \(facts.epochText)",
         refused:
-          "the reply is not from a member of the client's epoch (the reply is for \(facts.viewText), "
-          + "and the client is in \(facts.ownViewText))", shortRejectionReasons: ["wrong epoch"])
+          "the reply is not from a member of the client's epoch (the reply is for \(facts.epochText), "
+          + "and the client is in \(facts.ownEpochText))", shortRejectionReasons: ["wrong epoch"])
     case .clientOrder:
       return VerdictSentences(
         accepted: "\(facts.requestText) is the client's next request",
@@ -783,7 +784,8 @@ extension EventFormatter {
         accepted:
           "the null request at \(facts.sequenceText) may have committed, so it is re-proposed",
         notYetSatisfied:
-          "no batch is chosen at \(facts.sequenceText) or above, so the new view leaves it unused")
+          "no batch is chosen at \(facts.sequenceText) or above, so the NEW-VIEW leaves those sequence numbers free"
+      )
     case .decisionVouched:
       let tallyText: String = facts.voteCountText(
         .vouching, "matching DECIDED messages for \(facts.sequenceText)")
@@ -964,7 +966,8 @@ extension EventFormatter {
         accepted:
           "\(facts.viewText) is not below \(facts.ownViewText), the highest view the replica entered before",
         buffered:
-          "the sender had reached \(facts.viewText), which is above \(facts.ownViewText), so this replica starts a view change",
+          "the recovering sender had reached \(facts.viewText) and was ahead of this replica, so this replica "
+          + "starts a view change to \(facts.ownViewText)",
         refused:
           "\(facts.viewText) is below \(facts.ownViewText), which the replica entered before, so the other "
           + "replicas must reach that view first")

@@ -34,6 +34,23 @@ struct RuleValueFormatter {
     values[quantity].map { formatter.label(View($0)) }
   }
 
+  /// The epoch of the message's view, as in `epoch 1`, or a generic phrase if the view is missing.
+  var epochText: String { epoch(of: .view).map { "epoch \($0)" } ?? "that epoch" }
+  var ownEpochText: String { epoch(of: .ownView).map { "epoch \($0)" } ?? "the current epoch" }
+
+  /// Why a message has the wrong epoch.
+  ///
+  /// A CHECKPOINT or a DECIDED message may name the receiver's own epoch, and still be wrong for
+  /// its sequence number.
+  var epochMismatchText: String {
+    let conflict: String =
+      epoch(of: .view) == epoch(of: .ownView)
+      ? "its sequence number belongs to a different epoch" : "the receiver is in \(ownEpochText)"
+    return "the message names \(epochText), but \(conflict)"
+  }
+
+  private func epoch(of quantity: Quantity) -> Int? { values[quantity].map { View($0).epoch } }
+
   /// A phrase for the primary's flow-control window: the W sequence numbers after the last executed
   /// one.
   var flowControlWindowText: String {

@@ -70,6 +70,18 @@ private func prepare(_ digest: Digest) -> Message {
       "the vote for B is stored but not counted, because the accepted PRE-PREPARE is for A (section 4.2)"
     ),
     (
+      .refused(.sameEpoch, Values(.view, 2, .ownView, View(0, in: 1).number)),
+      "the message names epoch 0, but the receiver is in epoch 1 (membership)"
+    ),
+    (
+      .refused(.sameEpoch, Values(.view, 0, .ownView, 2)),
+      "the message names epoch 0, but its sequence number belongs to a different epoch (membership)"
+    ),
+    (
+      .kept(.viewSurvives, Values(.view, 1, .ownView, 2)),
+      "the recovering sender had reached view 1 and was ahead of this replica, so this replica starts a view change to view 2 (extension)"
+    ),
+    (
       .accepted(.join, Values(.have, 2, .need, 2, .view, 3)),
       "2 of 2 VIEW-CHANGEs from other replicas for higher views (f + 1 needed), so the replica joins the view change to view 3"
     ),
