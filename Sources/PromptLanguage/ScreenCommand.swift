@@ -45,7 +45,8 @@ package enum ScreenCommand: Hashable, Sendable {
     isInteractive: true,
     topics: [
       .running: [
-        record(.play, "run until you pause", details: "In plain mode, it is `run 1s`."),
+        record(
+          .play, "run until you pause", details: "In plain mode, `play` does the same as `run 1s`."),
         record(.pause, "stop running"),
       ],
       .timeTravel: [
@@ -75,7 +76,7 @@ package enum ScreenCommand: Hashable, Sendable {
     syntax:
       "parts;parts play N;parts rename N \"TEXT\";parts move N N;parts delete N [to N];parts undo",
     help: "list, play or edit the parts of the lecture",
-    details: "They include every lesson that you open and every question that is answered."
+    details: "Each lesson that you open and each answered what-if question becomes a part."
   ) { .parts(try PartsCommand(from: &$0)) }
 
   private static let inspectionRecords: [Record] = [

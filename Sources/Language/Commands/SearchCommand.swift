@@ -44,7 +44,7 @@ package enum SearchCommand: Hashable, Sendable {
     CommandRecord(
       syntax: "search [CONDITION] [--byzantine N] [--moves N] [--seconds S] [--plans N] [--seed N]",
       help: "search for faults that make a condition true",
-      details: "They are added as a branch.",
+      details: "The faults that it finds are added to the history as a new branch.",
       example: "search view 3;search violated agreement --byzantine 2"
     ) { try $0.searchCommand() },
     CommandRecord(

@@ -58,12 +58,13 @@ extension Command {
     ) { .endView },
     Record(
       "timeout", .replica, .time, help: "set the view-change timeout of one replica",
-      details: "It lasts until `heal`.", example: "timeout $replica 500ms", as: Command.timeout),
+      details: "The new timeout applies until you give `heal`.", example: "timeout $replica 500ms",
+      as: Command.timeout),
     Record(
       syntax: "timers tie;timers spread [TIME]",
       help: "make the view-change timers expire together or in turn",
       details:
-        "With `tie`, the running timers expire at the same time, and with `spread` one after another.",
+        "With `tie`, the running timers expire at the same time. With `spread`, they expire one after another.",
       example: "timers spread 300ms", after: "crash R0;crash R3;run 1.5s"
     ) { .spreadTimers(by: try $0.gapBetweenTimers()) },
     Record(
@@ -77,7 +78,8 @@ extension Command {
       syntax: "equivocate REPLICA [REQUEST>REPLICAS ...] [votes];equivocate REPLICA with REPLICA;"
         + "equivocate REPLICA against REPLICA",
       help: "make a replica send conflicting messages to two groups",
-      details: "A primary proposes different requests, and with `votes` it also votes for each. "
+      details:
+        "A primary proposes different requests, and with `votes` it also votes for each of those requests. "
         + "A backup sends false votes: to the replica named after `against`, or else to the replicas "
         + "numbered above n / 2. `equivocate R1 with R0` makes the backup R1 collude with R0, a primary "
         + "that equivocates. "
@@ -113,7 +115,8 @@ extension Command {
     },
     Record(
       syntax: "forge REPLICA>NODE [as REPLICA] TYPE FIELDS",
-      help: "make a faulty replica forge one message", details: "It signs with its own key.",
+      help: "make a faulty replica forge one message",
+      details: "The faulty replica signs the message with its own key.",
       example: "forge $replica>$other COMMIT v0 n1 bogus"
     ) { .forge(try $0.forgery()) },
     Record(

@@ -63,14 +63,15 @@ extension Condition {
       as: Condition.rolledBack),
     Record(
       syntax: "view VIEW", help: "is active in this view or a later one",
-      details: "`1.0` is view 0 of epoch 1.", example: "R1 view = 1"
+      details: "After a reconfiguration, write the epoch first: `1.0` is view 0 of epoch 1.",
+      example: "R1 view = 1"
     ) { try $0.condition(on: .view) },
     Record(
       syntax: "changing VIEW", help: "is changing to this view or a later one",
       example: "not R1 changing 2"
     ) { try $0.condition(on: .changing) },
     Record(
-      syntax: "stable SEQ", help: "the low watermark (h) is at least this",
+      syntax: "stable SEQ", help: "has a low watermark (h) of at least this seq",
       example: "not R1 stable 5", needs: .capability(.checkpoints)
     ) { try $0.condition(on: .stable) },
   ]

@@ -42,7 +42,7 @@ extension Scenario.Statement {
     },
     Record(
       "values", .onOrOff, help: "show the values that each replica stores",
-      details: "They include a tentative execution.", example: "values on"
+      details: "The values include the effects of a tentative execution.", example: "values on"
     ) { .lesson(.storedValues($0)) },
   ]
 
@@ -95,12 +95,14 @@ extension Scenario.Statement {
     ) { .lesson(.presenterNote($0)) },
     Record(
       syntax: "choice \"TEXT\" [right|if CONDITION] [because \"TEXT\"]", help: "offer a choice",
-      details: "`if` makes it right when the condition holds at `reveal`. `because` is shown to "
-        + "those who pick it.", example: "choice \"2\" because \"R1 counts its own PREPARE.\""
+      details: "With `if`, the choice is right if the condition holds at `reveal`. The text after "
+        + "`because` is shown to users who pick the choice.",
+      example: "choice \"2\" because \"R1 counts its own PREPARE.\""
     ) { .lesson(.choice(try $0.choice())) },
     Record(
       syntax: "answer EXPRESSION", help: "compute the right answer from the simulation",
-      details: "Without choices, the user types it.", example: "answer R1 lacks PREPARE 1"
+      details: "If the question has no `choice` lines, the user types the answer.",
+      example: "answer R1 lacks PREPARE 1"
     ) { .lesson(.answer(try $0.expression())) },
     Record(
       syntax: "because \"TEXT\";because why ...",

@@ -18,7 +18,8 @@ extension TimeCommand {
     Record(
       syntax: "back [COUNT];back TIME;back EVENT;back until CONDITION",
       help: "go back by steps or time, or to an event or condition",
-      details: "`until` goes to where the condition last became true.", example: "back;back 500ms"
+      details: "`back until` goes to the step at which the condition last became true.",
+      example: "back;back 500ms"
     ) { try $0.backCommand() },
     Record(
       "next", Operand("EVENT") { try $0.parse(NavigationTarget.table, as: "a kind of event") },
@@ -63,8 +64,8 @@ extension TimeCommand {
 extension NavigationTarget {
   package static let table: CommandTable<NavigationTarget> = CommandTable([
     CommandRecord("phase", help: "a sequence number first reaches a phase") { .phase },
-    CommandRecord("round", help: "a round ends, such as the backups' timeouts") { .round },
-    CommandRecord("event", help: "any listed event other than a phase, a round or a note") {
+    CommandRecord("round", help: "a round of similar events ends, such as the timeouts") { .round },
+    CommandRecord("event", help: "any of these occurs, except a phase, a round or a note") {
       .event
     },
     CommandRecord("view", help: "the first replica enters a view") { .view },

@@ -158,7 +158,7 @@ extension RuleDefinition {
     case .flowControl:
       RuleDefinition(
         name: "flow-control", title: "Flow control", source: .pbftJournalPaper("6.1"),
-        "The primary keeps at most W sequence numbers in progress beyond the last one it executed, and assigns none above the high watermark (H). Further requests wait. A backup can therefore take a message above its own H as early, and checks it again when H moves.",
+        "The primary assigns sequence numbers at most W (the window size) beyond the last one it executed, and none above the high watermark (H). Further requests wait. A message above a backup's own H therefore suggests that the backup is behind, so the backup keeps a copy to check again when H moves.",
         protocols: [.pbft], topic: .normalCase, purpose: .liveness,
         reportedValueKinds: [.n, .executed, .window, .high])
     case .assignNumber:
@@ -513,7 +513,7 @@ extension RuleDefinition {
     case .resend:
       RuleDefinition(
         name: "resend", title: "Resend", source: .pbftPaper("6.1"),
-        "A replica that waits without making progress periodically resends its VIEW-CHANGE and its STATUS, a message that lists what it is missing.",
+        "While a replica waits without progress, it periodically resends its STATUS, a message that lists what it is missing. During a view change, it also resends its VIEW-CHANGE.",
         protocols: [.pbft, .vr, .paxos], topic: .timeouts, purpose: .liveness,
         reportedValueKinds: [.executed, .low, .view],
         variants: [
@@ -550,7 +550,7 @@ extension RuleDefinition {
     case .preparedProofs:
       RuleDefinition(
         name: "prepared-proofs", title: "Valid prepared certificates", source: .pbftPaper("4.4"),
-        "Each prepared certificate in a VIEW-CHANGE needs a PRE-PREPARE signed by its view's primary and 2f matching PREPAREs signed by different backups. It must be from an earlier view and within the watermarks.",
+        "Each prepared certificate in a VIEW-CHANGE needs a PRE-PREPARE signed by its view's primary and 2f matching PREPAREs signed by different backups. The certificate must be from an earlier view and within the sender's watermarks.",
         protocols: [.pbft], topic: .viewChanges, purpose: .safety,
         reportedValueKinds: [.n, .view, .have, .need],
         variants: [
@@ -637,7 +637,7 @@ extension RuleDefinition {
     case .nullRequest:
       RuleDefinition(
         name: "null-request", title: "Null request", source: .pbftPaper("4.4"),
-        "The new primary proposes the null request for any sequence number without a prepared certificate between the latest stable checkpoint (min-s) and the highest prepared one (max-s).",
+        "The new primary fills gaps with the null request. A gap is a sequence number with no prepared certificate, above the latest stable checkpoint (min-s) and below the highest prepared sequence number (max-s).",
         protocols: [.pbft], topic: .viewChanges, purpose: .liveness, reportedValueKinds: [.n],
         variants: [
           Variant(
@@ -648,7 +648,7 @@ extension RuleDefinition {
     case .regularViewChange:
       RuleDefinition(
         name: "regular-view-change", title: "Regular view change", source: .addition,
-        "A set time after it executes a view's first new request, a replica sends a VIEW-CHANGE for the next view. This replaces a faulty primary that is always just fast enough to avoid the timeout, but it replaces correct primaries too.",
+        "A replica starts a timer when it executes a view's first new request. When the timer expires, the replica sends a VIEW-CHANGE for the next view. This replaces a faulty primary that is always just fast enough to avoid the timeout, but it replaces correct primaries too.",
         protocols: [.pbft], topic: .viewChanges, purpose: .liveness,
         reportedValueKinds: [.ownView, .view, .duration], feature: .regularViewChanges)
     case .durablePrePrepared:
@@ -729,7 +729,7 @@ extension RuleDefinition {
     case .changeAtCheckpoint:
       RuleDefinition(
         name: "change-at-checkpoint", title: "Change at a checkpoint", source: .reconfiguration,
-        "The new members take over after the next checkpoint, which has the same sequence number at every replica.",
+        "The new members take over after the first checkpoint that covers the reconfiguration request, so all replicas switch at the same point.",
         protocols: [.pbft], topic: .reconfiguration, purpose: .safety,
         reportedValueKinds: [.n, .interval],
         feature: .reconfiguration)
@@ -807,7 +807,7 @@ extension RuleDefinition {
     case .clientWindow:
       RuleDefinition(
         name: "client-window", title: "Outstanding request limit", source: .addition,
-        "A replica rejects a request whose timestamp is further ahead of the client's last executed request than the limit on outstanding requests allows.",
+        "If a client may have N requests outstanding, a replica rejects a request whose timestamp is more than N above that of the client's last executed request.",
         protocols: [.pbft], topic: .normalCase, purpose: .resources,
         reportedValueKinds: [.timestamp, .lastTimestamp, .need], feature: .clientPipelining,
         disablingPolicy: .forbidden(
@@ -815,7 +815,7 @@ extension RuleDefinition {
     case .clockNear:
       RuleDefinition(
         name: "clock-near", title: "Check the primary's clock", source: .addition,
-        "A backup accepts a PRE-PREPARE only if the primary's clock reading in the message was close to its own clock when the message first arrived.",
+        "A PRE-PREPARE carries the primary's clock reading. A backup accepts the message only if that reading was close to the backup's clock when the message first arrived.",
         protocols: [.pbft], topic: .normalCase, purpose: .liveness,
         reportedValueKinds: [.clock, .ownClock], feature: .clockAgreement)
     case .clockOnce:
@@ -837,7 +837,7 @@ extension RuleDefinition {
         protocols: [.pbft], topic: .macs,
         purpose: .redundant(
           because:
-            "old keys help an attacker only after proactive recovery, and here a Byzantine replica counts against f for good"
+            "old keys help an attacker only after a faulty replica is repaired (proactive recovery), which PBFTScope does not simulate"
         ), reportedValueKinds: [.replica, .have, .need], feature: .macs)
     case .requestVouched:
       RuleDefinition(
@@ -856,12 +856,12 @@ extension RuleDefinition {
     case .claimsInWindow:
       RuleDefinition(
         name: "claims-in-window", title: "Well-formed claims", source: .pbftJournalPaper("4.5"),
-        "The claims in a VIEW-CHANGE must be from earlier views and lie between its sender's watermarks.",
+        "Each claim in a VIEW-CHANGE (a prepared or pre-prepared batch) must be from an earlier view and within the sender's watermarks.",
         protocols: [.pbft], topic: .macs, purpose: .resources,
         reportedValueKinds: [.n, .low, .high],
         feature: .macs,
         disablingPolicy: .forbidden(
-          because: "the decision procedure is defined only for well-formed claims"))
+          because: "a new view's batches can be chosen only from well-formed claims"))
     case .viewChangeAck:
       RuleDefinition(
         name: "view-change-ack", title: "Acknowledged VIEW-CHANGEs",
@@ -878,7 +878,7 @@ extension RuleDefinition {
     case .noConflict:
       RuleDefinition(
         name: "no-conflict", title: "No conflicting claim", source: .pbftJournalPaper("4.5"),
-        "A new view re-proposes a batch only if 2f + 1 replicas whose stable checkpoint is below its sequence number prepared nothing there in a later view, and no other batch in the same view (condition A1).",
+        "A batch claimed as prepared in view v is re-proposed only if 2f + 1 replicas report no conflict at its sequence number: their stable checkpoint is below that number, and they prepared nothing there after view v and no other batch in view v (condition A1).",
         protocols: [.pbft], topic: .macs, purpose: .safety,
         reportedValueKinds: [.n, .view, .have, .need],
         feature: .macs)
@@ -902,26 +902,26 @@ extension RuleDefinition {
       RuleDefinition(
         name: "null-below", title: "Null only if nothing prepared",
         source: .pbftJournalPaper("4.5"),
-        "A new view fills a sequence number with the null request only if 2f + 1 replicas whose stable checkpoint is below it prepared nothing there (condition B).",
+        "A new view fills a sequence number with the null request only if 2f + 1 replicas report that they prepared nothing at that number and that their stable checkpoint is below that number (condition B).",
         protocols: [.pbft], topic: .macs, purpose: .safety, reportedValueKinds: [.n, .have, .need],
         feature: .macs)
     case .preparedNullKept:
       RuleDefinition(
         name: "prepared-null-kept", title: "Keep a prepared null request",
         source: .pbftJournalPaper("4.5"),
-        "A null request that has prepared is re-proposed like any other request, even at the end of the log, because it may have committed.",
+        "A null request that has prepared may have committed, so a new view re-proposes it like any other request, even if no client request follows it.",
         protocols: [.pbft], topic: .macs, purpose: .safety, reportedValueKinds: [.n], feature: .macs
       )
     case .decisionVouched:
       RuleDefinition(
         name: "decision-vouched", title: "Decision forwarding", source: .addition,
-        "A replica executes a batch that f + 1 replicas report in DECIDED messages to have executed at that sequence number, because at least one of those replicas is correct.",
+        "A replica executes a batch once f + 1 replicas report, in DECIDED messages, that they executed it at the same sequence number. At least one of those replicas is correct.",
         protocols: [.pbft], topic: .optimisations, purpose: .liveness,
         reportedValueKinds: [.n, .have, .need], feature: .decisionForwarding)
     case .tentativePrepared:
       RuleDefinition(
         name: "tentative-prepared", title: "Tentative once prepared", source: .pbftPaper("5.1"),
-        "A replica executes a request tentatively only if it has prepared and all lower sequence numbers have committed.",
+        "A replica executes a request tentatively only if the request has prepared and all lower sequence numbers have committed.",
         protocols: [.pbft], topic: .optimisations, purpose: .safety,
         reportedValueKinds: [.n, .executed],
         feature: .tentativeExecution)
@@ -948,7 +948,7 @@ extension RuleDefinition {
     case .digestReply:
       RuleDefinition(
         name: "digest-reply", title: "Check the full result", source: .pbftPaper("5.1"),
-        "A client accepts the one full result only if it matches the other replicas' digests. Otherwise it asks all replicas for the result.",
+        "One replica sends the full result, and the others send its digest. The client accepts the result only if it matches the digests, and otherwise asks all replicas for it.",
         protocols: [.pbft], topic: .optimisations, purpose: .safety,
         reportedValueKinds: [.timestamp, .replica], feature: .digestReplies)
     case .onlyReads:
@@ -967,7 +967,7 @@ extension RuleDefinition {
     case .readAfterRollBack:
       RuleDefinition(
         name: "read-after-roll-back", title: "Reads wait after a rollback", source: .addition,
-        "A replica answers no READ during a view change, nor after a rollback until it has executed that sequence number again.",
+        "A replica answers no READ during a view change. If it undoes the tentative execution of a sequence number, READs wait until it executes that number again.",
         protocols: [.pbft], topic: .optimisations, purpose: .safety,
         reportedValueKinds: [.n, .executed, .ownView], feature: .fastReads)
     case .readQuorum:
@@ -993,7 +993,7 @@ extension RuleDefinition {
     case .majority:
       RuleDefinition(
         name: "majority", title: "Majority", source: .viewstampedPaper("2.2"),
-        "A quorum is a majority of n - f replicas, so any two quorums share a replica. One shared replica is enough because replicas are assumed not to lie.",
+        "A quorum is a majority (n - f of the n replicas), so any two quorums share a replica. One shared replica is enough because replicas are assumed not to lie.",
         protocols: [.vr, .paxos], topic: .otherProtocols, purpose: .safety, reportedValueKinds: [],
         variants: [Variant(.paxos, source: .paxosPaper("2.2"))])
     case .firstReply:
@@ -1054,7 +1054,7 @@ extension RuleDefinition {
     case .twoExchanges:
       RuleDefinition(
         name: "two-exchanges", title: "Two-round view change", source: .viewstampedPaper("4.2"),
-        "A replica sends its DO-VIEW-CHANGE only when a majority, including itself, has joined the view change, so that a crash cannot erase the new view.",
+        "A replica sends its DO-VIEW-CHANGE only when a majority, including itself, has joined the view change, so that the new view number survives if the replica crashes.",
         protocols: [.vr], topic: .otherProtocols,
         purpose: .redundant(
           because: "the rule view-survives already stops a replica from forgetting its view"),
@@ -1110,11 +1110,11 @@ extension RuleDefinition {
       RuleDefinition(
         name: "recovery-quorum", title: "Recovery from a majority",
         source: .viewstampedPaper("4.3"),
-        "A recovering replica waits for responses from a majority with normal status. It adopts the log of the primary of the highest view among them.",
+        "A recovering replica waits for responses from a majority that is neither changing views nor recovering. It adopts the log of the primary of the highest view in those responses.",
         protocols: [.vr], topic: .otherProtocols,
         purpose: .redundant(
           because:
-            "the replica still gets a primary's log from its saved view or later, which has everything it acknowledged"
+            "the replica still waits for a primary's log from the replica's last view or later, and that log holds all that the replica acknowledged"
         ), reportedValueKinds: [.have, .need, .view])
     case .viewSurvives:
       RuleDefinition(
@@ -1189,7 +1189,7 @@ extension RuleDefinition {
     case .noOpFills:
       RuleDefinition(
         name: "no-op-fills", title: "No-op fills a gap", source: .paxosPaper("3"),
-        "A new leader proposes a no-op for any sequence number that has no reported value and is below one that does.",
+        "A new leader proposes a no-op for a sequence number if no PROMISE reports a value for it, but a higher sequence number has a value.",
         protocols: [.paxos], topic: .otherProtocols, purpose: .liveness,
         reportedValueKinds: [.n, .executed])
     case .oneValuePerBallot:

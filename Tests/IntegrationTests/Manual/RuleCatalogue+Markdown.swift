@@ -28,8 +28,9 @@ extension RuleCatalogue {
 
     ## How to read an entry
 
-    Each rule lists its name, its source and what it protects. Use the name in commands, as in
-    `rule quorum off` or `pbftscope rules quorum`.
+    Each entry starts with the rule's name, its source and what it protects. Use the name in commands,
+    as in `rule quorum off` or `pbftscope rules quorum`. The program and the examples write a source in
+    one of these short forms:
 
     | Source | Meaning |
     |---|---|
@@ -44,8 +45,9 @@ extension RuleCatalogue {
     A rule protects safety (no wrong results), liveness (every request is executed promptly) or
     resources (bounded memory and work). A rule is called redundant if no failure is known without it.
 
-    A count such as "2 of 3" means that 2 are present and 3 are needed. In the examples f = 1, unless
-    they say otherwise. Each example is labelled with the outcome of the check:
+    A count such as "2 of 3" means that 2 are present and 3 are needed.
+    In the examples f = 1, unless they say otherwise. Each example is labelled with the
+    outcome of the check:
 
     | Outcome | Meaning |
     |---|---|
@@ -61,12 +63,7 @@ extension RuleCatalogue {
   {
     var lines = ["", "## Rules"]
     for rule in Rule.allCases {
-      lines += [
-        "", "### \(rule.title)", "",
-        "`\(rule.name)`, \(rule.definition.source.inlineText), \(rule.protectedProperty.phrase).",
-        "",
-        rule.sentence, "",
-      ]
+      lines += ["", "### \(rule.title)", "", summary(of: rule), "", rule.sentence, ""]
       lines += Self.scopeAndExampleLines(for: rule, examples)
       if let reason = rule.reasonCannotBeDisabled {
         lines.append("- Cannot be disabled because \(reason).")
@@ -79,6 +76,25 @@ extension RuleCatalogue {
       }
     }
     return lines
+  }
+
+  private static func summary(of rule: Rule) -> String {
+    "`\(rule.name)` \(origin(rule.definition.source)). \(rule.protectedProperty.sentence)"
+  }
+
+  private static func origin(_ source: Citation) -> String {
+    switch source {
+    case .pbftPaper(let section): "comes from section \(section) of the PBFT paper"
+    case .pbftJournalPaper(let section):
+      "comes from section \(section) of the journal version of the PBFT paper"
+    case .viewstampedPaper(let section):
+      "comes from section \(section) of *Viewstamped Replication Revisited*"
+    case .paxosPaper(let section): "comes from section \(section) of *Paxos Made Simple*"
+    case .stableStorage:
+      "is a rule that PBFTScope adds, so that a replica can restart from its disk"
+    case .reconfiguration: "is a rule that PBFTScope adds, so that the membership can change"
+    case .addition: "is a rule that PBFTScope adds to the papers"
+    }
   }
 
   private static func scopeAndExampleLines(for rule: Rule, _ examples: RuleExampleSentences)

@@ -67,8 +67,9 @@ import TmuxSupport
 
       The built-in lessons, in an order that a course can follow.
 
-      `pbftscope 6-why-3f-1` opens a lesson, and `pbftscope outline` prints this table with an index of topics, quiz questions and exercises. \
-      [Teaching and grading](Teaching-and-grading.md) explains how to present them.
+      To open a lesson, give its name, as in `pbftscope 6-why-3f-1`. \
+      `pbftscope outline` prints the table below, with an index of topics, quiz questions and exercises. \
+      [Teaching and grading](Teaching-and-grading.md) explains how to present the lessons.
 
       \(parts[0])
       """, at: "Sources/Manual/Course.md")
