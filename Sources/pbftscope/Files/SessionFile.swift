@@ -155,9 +155,11 @@ enum SessionFile {
 extension SessionFile {
   /// Returns the absolute path of a file, with a leading `~/` expanded and symbolic links resolved.
   static func absolutePath(of path: String) -> String {
-    let home: String =
+    // Reading the environment is slow, and most paths do not need it.
+    var home: String {
       homeFolder(ProcessInfo.processInfo.environment)
-      ?? FileManager.default.homeDirectoryForCurrentUser.path
+        ?? FileManager.default.homeDirectoryForCurrentUser.path
+    }
     let expandedPath = path.hasPrefix("~/") ? home + path.dropFirst() : path
     return URL(fileURLWithPath: expandedPath).resolvingSymlinksInPath().path
   }
