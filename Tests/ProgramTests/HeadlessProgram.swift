@@ -48,8 +48,17 @@ struct HeadlessProgram {
     return named[character] ?? .character(character)
   }
 
+  /// To save time, the What if menu searches only at the end of a run of ASCII letters and spaces.
   mutating func type(_ keys: String) {
-    for character in keys { press(Self.key(for: character)) }
+    for (character, next) in zip(keys, keys.dropFirst() + "\n") {
+      let key = Self.key(for: character)
+      let textGoesOn = character.isASCII && (next.isLetter || next == " ")
+      if textGoesOn, let echo = model.echoing(.key(key)) {
+        model = echo
+      } else {
+        press(key)
+      }
+    }
   }
 
   /// Types a line at the screen's prompt, whichever key opens that, and enters it.

@@ -20,8 +20,7 @@ import Testing
   ])
   func `Enter asks, and Enter again applies`(text: String, row: String, command: String) throws {
     var driver = try ScreenDriver("")
-    driver.searchMenu(for: text)
-    try driver.ask("\n")
+    try driver.ask("b\(text)\n")
     driver.expectPhrases(["Did you mean \"\(row)\"?"])
     #expect(driver.commands.isEmpty)
     try driver.ask("\n")
@@ -50,7 +49,7 @@ import Testing
   {
     var driver = try ScreenDriver("")
     var plain = driver
-    driver.searchMenu(for: text)
+    try driver.ask("b\(text)")
     #expect(
       driver.press(.enter) == .none && driver.commands.isEmpty && driver.shows("Did you mean"))
     let answer = plain.plainAnswer("what-if " + text)
@@ -72,16 +71,14 @@ import Testing
     text: String, command: String
   ) throws {
     var driver = try ScreenDriver("")
-    driver.searchMenu(for: text)
-    try driver.ask("\n")
+    try driver.ask("b\(text)\n")
     #expect(driver.commands == [command])
   }
 
   @Test(arguments: [Key.down, .left, .tab, .character("s"), .backspace])
   func `after a change, Enter asks again`(key: Key) throws {
     var driver = try ScreenDriver("")
-    driver.searchMenu(for: Self.guess)
-    try driver.ask("\n")
+    try driver.ask("b\(Self.guess)\n")
     driver.press(key)
     #expect(!driver.shows("Did you mean"))
     driver.press(.enter)
@@ -91,7 +88,7 @@ import Testing
   @Test func `the arrows correct the text of a guess, and after Tab they change its fields`() throws
   {
     var driver = try ScreenDriver("")
-    driver.searchMenu(for: Self.guess)
+    try driver.ask("b\(Self.guess)")
     driver.press(.left, .character("x"))
     #expect(driver.model.activeFilter?.text.hasSuffix("numbexr") == true)
     driver.press(.backspace, .end, .tab, .right, .enter, .enter)
@@ -100,7 +97,7 @@ import Testing
 
   @Test func `a click asks too`() throws {
     var driver = try ScreenDriver("")
-    driver.searchMenu(for: Self.guess)
+    try driver.ask("b\(Self.guess)")
     try driver.click(on: "high watermark")
     #expect(driver.shows("Did you mean") && driver.commands.isEmpty)
   }
@@ -119,8 +116,7 @@ import Testing
 
   @Test func `a guess that cannot be applied says why instead of asking`() throws {
     var driver = try ScreenDriver.exercise()
-    driver.searchMenu(for: Self.guess)
-    try driver.ask("\n")
+    try driver.ask("b\(Self.guess)\n")
     #expect(!driver.shows("Did you mean") && driver.model.notice?.isError == true)
   }
 
@@ -131,8 +127,7 @@ import Testing
   ])
   func `one lost message is told from a broken link`(text: String, command: String) throws {
     var driver = try ScreenDriver("")
-    driver.searchMenu(for: text)
-    try driver.ask("\n")
+    try driver.ask("b\(text)\n")
     #expect(driver.commands == [command])
   }
 

@@ -29,7 +29,7 @@ import Testing
   func `what was typed is used`(text: String, lines: String) throws {
     var driver = try ScreenDriver("")
     var plain = driver
-    driver.searchMenu(for: text)
+    try driver.ask("b" + text)
     #expect(driver.menu?.plan?.lines.joined(separator: "; ") == lines)
     #expect(plain.model.handleLine("what-if " + text) { _ in } == driver.press(.enter))
     #expect(plain.model.world == driver.model.world)
@@ -55,7 +55,7 @@ import Testing
     var plain = driver
     let answer = plain.plainAnswer("what-if " + text)
     #expect(answer.contains(reason) && plain.model.history.end == 1)
-    driver.searchMenu(for: text)
+    try driver.ask("b" + text)
     #expect(driver.press(.enter) == .none && driver.model.history.end == 1)
     #expect(driver.model.notice?.isError == true || driver.shows("Did you mean"))
   }

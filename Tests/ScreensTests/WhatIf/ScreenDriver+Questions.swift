@@ -12,25 +12,19 @@ import Testing
 
 extension ScreenDriver {
   /// Types one key for each character, with a line feed for Enter and ␛ for Esc.
-  mutating func ask(_ keys: String) throws {
-    for character in keys {
-      try perform(press(["\n": .enter, "␛": .escape][character] ?? .character(character)))
-    }
-  }
-
-  /// Opens the What if menu and types a text, but searches only after its last character.
   ///
-  /// A search after every key would take most of the time of a test with long sentences.
-  mutating func searchMenu(for text: String) {
-    type("b")
-    for character in text.dropLast() {
-      if let echo = model.echoing(.key(.character(character))) {
+  /// In the What if menu, a search after every letter would take most of a test's time, so only the
+  /// last of several ASCII letters and spaces is searched for. `type` searches after each.
+  mutating func ask(_ keys: String) throws {
+    for (character, next) in zip(keys, keys.dropFirst() + "\n") {
+      let key: Key = ["\n": .enter, "␛": .escape][character] ?? .character(character)
+      let textGoesOn = character.isASCII && (next.isLetter || next == " ")
+      if textGoesOn, let echo = model.echoing(.key(key)) {
         model = echo
       } else {
-        press(.character(character))
+        try perform(press(key))
       }
     }
-    type(String(text.suffix(1)))
   }
 
   /// Opens the cluster or the demo that a question needs.

@@ -16,8 +16,7 @@ import Testing
   private func ask(_ text: String, in settings: String = "") throws -> ScreenDriver {
     var driver = try ScreenDriver(settings)
     var plain = driver
-    driver.searchMenu(for: text)
-    try driver.ask("\n")
+    try driver.ask("b\(text)\n")
     try plain.perform(plain.model.handleLine("what-if " + text) { _ in })
     #expect(driver.model.tabTakesKeys && plain.model.world == driver.model.world)
     return driver
@@ -67,7 +66,7 @@ import Testing
     text: String, clause: Int, shown: String, changed: String
   ) throws {
     var driver = try ScreenDriver("")
-    driver.searchMenu(for: text)
+    try driver.ask("b" + text)
     try driver.focus(on: .field(.time, clause: clause))
     driver.expectPhrases([shown])
     try driver.ask("2\n")
@@ -163,7 +162,7 @@ import Testing
     var driver = try ScreenDriver(settings)
     var plain = driver
     #expect(plain.plainAnswer("what-if " + text).contains(reason) && plain.model.history.end == 1)
-    driver.searchMenu(for: text)
+    try driver.ask("b" + text)
     driver.expectPhrases([reason])
     #expect(driver.press(.enter) == .none && driver.model.history.end == 1)
   }
@@ -187,7 +186,7 @@ import Testing
   {
     var driver = try ScreenDriver("", fault, "run 100ms")
     var withSetUp = driver
-    driver.searchMenu(for: "R2 crashes after R1 has prepared")
+    try driver.ask("bR2 crashes after R1 has prepared")
     #expect(driver.plannedLines == "run until R1 prepared 1; crash R2")
     try withSetUp.ask("b2")
     for title in ["the primary propose a request", "the replicas vote for a request"] {
