@@ -40,8 +40,7 @@ struct RuleExampleSentences: Hashable, Sendable {
       guard sentencesByResult[key] == nil else { return }
       let sentence = formatter.sentence(conclusion)
       let f = formatter.cluster.faultsTolerated
-      let countDependsOnF = sentence.contains("f + 1") || sentence.contains("2f")
-      sentencesByResult[key] = sentence + (f != 1 && countDependsOnF ? ". Here f = \(f)." : "")
+      sentencesByResult[key] = f == 1 ? sentence : "\(sentence). Here f = \(f)."
     }
   }
 
