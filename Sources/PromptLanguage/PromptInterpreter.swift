@@ -47,7 +47,22 @@ struct PromptInterpreter {
         return .problem(error.withKind(.unclearWording))
       }
     }
-    return (try? parseLeniently(line)).map { .commands([$0]) } ?? .unknown
+    let command = (try? parseLeniently(line)) ?? commandEndingInIfAny
+    return command.map { .commands([$0]) } ?? .unknown
+  }
+
+  /// The command for a wording that is followed by `if any`, such as `drop COMMIT if any`.
+  ///
+  /// The result is nil unless the wording means one command that can take this ending.
+  private var commandEndingInIfAny: PromptCommand? {
+    let ending = terms.suffix(2)
+    guard ending.map(\.text) == ["if", "any"], let column = ending.first?.token.column else {
+      return nil
+    }
+    let wording = String(line.unicodeScalars.prefix(column - 1))
+    guard let commands = PromptCommand.commands(meantBy: wording, in: context), commands.count == 1
+    else { return nil }
+    return try? PromptCommand(parsing: commands[0].text + " if any", in: context.vocabulary)
   }
 
   private func parse(_ lines: [String]) -> Outcome {

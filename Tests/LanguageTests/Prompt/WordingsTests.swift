@@ -200,4 +200,22 @@ import Testing
     #expect(try canonicalCommands("crash primary", in: worldBefore) == "crash R0")
     #expect(try canonicalCommands("crash leader", in: worldAfter) == "crash R1")
   }
+
+  @Test(
+    arguments: ["n=4", "protocol=vr", "protocol=paxos"],
+    ["drop", "discard", "deliver", "hold", "release", "duplicate"])
+  func `any wording of a command on a message can end in "if any"`(settings: String, verb: String)
+    throws
+  {
+    var history = try clusterHistory(settings)
+    let canonicalVerb = verb == "discard" ? "drop" : verb
+    let text = try canonicalCommands("\(verb) REPLY if any", in: history.world)
+    #expect(text == "\(canonicalVerb) REPLY *>* if any")
+    try history.perform(try Command(parsing: text, in: Vocabulary(history.world.configuration)))
+  }
+
+  @Test(arguments: ["kill R1 if any", "drop all commits to R2 if any", "if any"])
+  func `"if any" is refused after a wording of another command`(line: String) throws {
+    _ = try rejection(of: line, in: clusterHistory().world)
+  }
 }
