@@ -64,6 +64,7 @@ extension Question {
   /// In an unnumbered list, the digit must be unambiguous: `1` selects `R1`, but not if `R10` is
   /// also a choice.
   package func choice(for digit: Character) -> Int? {
+    guard digit.isNumber else { return nil }
     if hasNumberedChoices { return choices.indices.first { "\($0 + 1)" == String(digit) } }
     let numbers: [String?] = numbersInChoices
     return numbers.count { $0?.first == digit } == 1 ? numbers.firstIndex(of: String(digit)) : nil

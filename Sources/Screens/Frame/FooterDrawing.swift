@@ -131,7 +131,9 @@ struct FooterDrawing: ClickableDrawing {
   }
 
   private func keyLabel(of binding: KeyBinding) -> String {
-    scene.asciiIfNeeded(binding.firstLabel).replacing("Ctrl-", with: "^")
+    let label: String = scene.asciiIfNeeded(binding.firstLabel)
+    let controlPrefix: String = "Ctrl-"
+    return label.hasPrefix(controlPrefix) ? "^" + label.dropFirst(controlPrefix.count) : label
   }
 
   /// Returns what a key would do now; nil if it would do nothing worth offering.

@@ -71,7 +71,10 @@ struct FooterRanking {
   func sorted(_ bindings: [KeyBinding]) -> [KeyBinding] {
     let bindingsByKind: [Kind: [KeyBinding]] = Dictionary(grouping: bindings, by: kind(of:))
     return importance.uniqued().flatMap { kind in
-      (bindingsByKind[kind] ?? []).sorted { priority(of: $0, kind) < priority(of: $1, kind) }
+      let group: [KeyBinding] = bindingsByKind[kind] ?? []
+      guard group.count > 1 else { return group }
+      let priorities: [Int] = group.map { priority(of: $0, kind) }
+      return group.indices.sorted { priorities[$0] < priorities[$1] }.map { group[$0] }
     }
   }
 
