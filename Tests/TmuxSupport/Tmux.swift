@@ -129,18 +129,22 @@ public final class Tmux: Sendable {
   }
 
   /// Polls `value` until it satisfies `isExpected`, and returns it; throws after ``timeout``.
+  ///
+  /// Most polls start a shell and tmux, so a long wait polls less often than a short one.
   @discardableResult
   public func eventually<Value>(
     _ expectation: String, _ value: () throws -> Value, until isExpected: (Value) -> Bool
   ) async throws -> Value {
     let deadline = ContinuousClock.now + Self.timeout
+    var pause: Duration = .milliseconds(20)
     while true {
       let currentValue = try value()
       if isExpected(currentValue) { return currentValue }
       if ContinuousClock.now > deadline {
         throw TimeoutError(expected: expectation, found: "\(currentValue)")
       }
-      try await Task.sleep(for: .milliseconds(20))
+      try await Task.sleep(for: pause)
+      pause = min(pause + .milliseconds(10), .milliseconds(100))
     }
   }
 

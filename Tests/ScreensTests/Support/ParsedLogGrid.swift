@@ -82,7 +82,10 @@ struct ParsedLogGrid {
       // A crowded cell in a conflict continues in the gap.
       let overflow = gap.filter { !" []┌┐│┃─▼▽".contains($0) && !column.isFolded }
       var cell = (text(column.x..<column.endX, nameY) + overflow).filter { $0 != " " }
-      for (word, mark) in marksByWord { cell.replace(word, with: mark) }
+      // Searching is slow, and most cells are too short to hold a word.
+      for (word, mark) in marksByWord where word.utf8.count <= cell.utf8.count {
+        cell.replace(word, with: mark)
+      }
       let checkpoint = (column.isFolded ? String(cell.suffix(1)) : cell + gap).filter("▼▽".contains)
       if !column.isFolded {
         cell.removeAll { $0 == "▼" }
