@@ -11,6 +11,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
   case fifth = "0.5"
   case sixth = "0.6"
   case seventh = "0.7"
+  case eighth = "0.8"
 
   /// Orders releases from the oldest to the newest.
   package static func < (lhs: Release, rhs: Release) -> Bool {
@@ -25,6 +26,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
     case .fourth: 3
     case .fifth: 4
     case .sixth, .seventh: 5
+    case .eighth: 6
     }
   }
 
@@ -46,6 +48,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
     case .fifth: "c716de72"
     case .sixth: "e3b8bcd9"
     case .seventh: "9f4c38ae"
+    case .eighth: "04df91ab"
     }
   }
 }

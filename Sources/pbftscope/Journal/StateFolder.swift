@@ -10,12 +10,6 @@ struct StateFolder {
   static let maxJournals = 20
   private static let viewedEnding: String = "-viewed.pbft"
 
-  /// Locates the folder; returns nil if neither `XDG_STATE_HOME` nor `HOME` is an absolute path.
-  init?(_ environment: [String: String] = ProcessInfo.processInfo.environment) {
-    guard let path = xdgFolder("XDG_STATE_HOME", ".local/state", environment) else { return nil }
-    self.path = path
-  }
-
   /// Creates the folder if it is missing.
   ///
   /// Only the owner can access the new folder.
@@ -145,6 +139,14 @@ struct StateFolder {
     var buffer = [CChar](repeating: 0, count: 64)
     let count = strftime(&buffer, buffer.count, format, &calendarTime)
     return String(decoding: buffer[..<count].map { UInt8(bitPattern: $0) }, as: UTF8.self)
+  }
+}
+
+extension StateFolder {
+  /// Locates the folder; returns nil if neither `XDG_STATE_HOME` nor `HOME` is an absolute path.
+  init?(_ environment: [String: String] = ProcessInfo.processInfo.environment) {
+    guard let path = xdgFolder("XDG_STATE_HOME", ".local/state", environment) else { return nil }
+    self.path = path
   }
 }
 

@@ -2,8 +2,11 @@ import Foundation
 import Language
 import PBFT
 import Scenarios
+import Screens
 import Simulation
 import Testing
+
+@testable import pbftscope
 
 @Suite struct `Sessions saved by an earlier release` {
   private static let releases = ((try? RepositoryFiles.entryNames(in: "Tests/Released")) ?? [])
@@ -62,6 +65,18 @@ import Testing
     #expect(check.status == 0, "\(check.output)")
     let list = try Program.shell("echo parts | '\(Program.path)' '\(path)' --plain --no-journal")
     #expect(list.output.contains("parts play \(partCount) "), "\(list.output)")
+  }
+
+  @Test func `the settings and the solved exercises of release 0.8 are read whole`() throws {
+    let folder = "Tests/Released/04df91ab"
+    let settings = DisplayPreferences(
+      parsing: try RepositoryFiles.text(of: "\(folder)/settings/config"))
+    #expect(settings.parseErrors == [] && settings.playbackSpeed == .slow)
+    let state = StateFolder(path: RepositoryFiles.path("\(folder)/state"))
+    #expect(
+      SolvedExercisesFile(in: state).solvedExercises.fewestCommands == [
+        "02-two-two-partition": 1, "10-prepare-at-one-replica": 2,
+      ])
   }
 
   @Test
