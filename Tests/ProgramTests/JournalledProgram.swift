@@ -18,6 +18,11 @@ final class JournalledProgram {
 
   init() throws {
     folder = try #require(StateFolder(["XDG_STATE_HOME": home]))
+    try startAfresh()
+  }
+
+  /// Starts the program without a file, and with the journals of its earlier runs.
+  func startAfresh() throws {
     let run = try SessionFile.makeInitialRun(Configuration(scheme: .ideal), History.defaultLimit)
     let model = Model(history: run.history)
     start(
@@ -44,6 +49,18 @@ final class JournalledProgram {
     }
   }
 
+  func quit() {
+    loop?.autosaveBeforeExit()
+    loop = nil
+  }
+
+  func resume(_ arguments: String...) throws {
+    loop = nil
+    let command = try Resume.parse(["--plain"] + arguments)
+    start(
+      try command.makeEventLoop(folder, History.defaultLimit, command.displayOptions.preferences()))
+  }
+
   /// Stops without a last write, as SIGKILL does, and checks the session that `resume` opens.
   @discardableResult
   func stopAndResume() throws -> String {
@@ -52,10 +69,7 @@ final class JournalledProgram {
     }
     let (before, questions) = (try text(), loop?.model.history.branches.map(\.questions))
     let parts = loop?.model.parts.entries.map(\.part.scenario.text)
-    loop = nil
-    let command = try Resume.parse(["--plain"])
-    start(
-      try command.makeEventLoop(folder, History.defaultLimit, command.displayOptions.preferences()))
+    try resume()
     #expect(try text() == before && loop?.model.history.branches.map(\.questions) == questions)
     #expect(loop?.model.parts.entries.map(\.part.scenario.text) == parts)
     return before

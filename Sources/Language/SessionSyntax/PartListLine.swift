@@ -44,6 +44,16 @@ package enum PartListLine: Hashable, Sendable {
   /// The place in the lecture that a digression returns to.
   case bookmark(Int, stopsReached: Int, round: Int)
 
+  /// Returns the line with its path changed, if it has one.
+  package func mappingPath(_ transform: (String) -> String) -> PartListLine {
+    switch self {
+    case .file(let path): .file(transform(path))
+    case .exported(let path): .exported(transform(path))
+    case .lecture(let path, let heading): .lecture(path: transform(path), heading: heading)
+    default: self
+    }
+  }
+
   var text: String {
     switch self {
     case .entry(let id, let key, let title, let isFromLecture):

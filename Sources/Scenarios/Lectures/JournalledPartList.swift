@@ -37,9 +37,14 @@ package struct JournalledPartList: Sendable {
   private var order: [Int]?
 
   /// Returns nil if the session has no list; `builtInText` returns the lesson with a name.
-  package init?(_ session: Session, builtInText: (String) -> String?) {
+  package init?(
+    _ session: Session, readingPathsWith expand: (String) -> String,
+    builtInText: (String) -> String?
+  ) {
     hasNotesWithoutIdentity = session.header.formatVersion < 5
-    for case .partList(let line) in session.lines.lazy.map(\.entry) { read(line) }
+    for case .partList(let line) in session.lines.lazy.map(\.entry) {
+      read(line.mappingPath(expand))
+    }
     guard let order else { return nil }
     for definition in order.compactMap({ definitions[$0] }) { add(definition, builtInText) }
   }

@@ -8,7 +8,6 @@ extension PartList {
     case rename(of: Entry)
     case move(id: Int, fromIndex: Int, wasRearranged: Bool)
     case deletion(ids: [Int], wasRearranged: Bool)
-    case reload([Entry], OpenLecture?)
   }
 
   package mutating func rename(_ id: Int, to title: String) {
@@ -30,12 +29,12 @@ extension PartList {
     record(.move(id: id, fromIndex: index, wasRearranged: isLectureRearranged))
     let passed: ArraySlice<Entry> = allEntries[min(index, target)...max(index, target)]
     if passed.contains(where: \.isFromLecture) { openLecture?.isRearranged = true }
+    allEntries[index].exportPaths = []
     allEntries.insert(allEntries.remove(at: index), at: target)
   }
 
-  /// Reverses the latest edit unless it is a reload, and returns the IDs of its entries.
+  /// Reverses the latest edit, and returns the IDs of its entries.
   package mutating func undo() -> [Int] {
-    guard !canUndoReload else { return [] }
     switch undoStack.popLast() {
     case .rename(let earlier):
       guard let index = index(of: earlier.id) else { return [] }
@@ -55,7 +54,7 @@ extension PartList {
       openLecture?.isRearranged = wasRearranged
       for index in ids.compactMap(index) { allEntries[index].isDeleted = false }
       return ids
-    case .reload, nil: return []
+    case nil: return []
     }
   }
 

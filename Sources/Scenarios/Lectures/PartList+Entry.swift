@@ -21,7 +21,7 @@ extension PartList {
     private(set) var version: StateHash
     /// The part's version before each edit, by which an older export of it is recognised.
     var earlierVersions: [StateHash] = []
-    /// The files to which the part has been exported since its last edit.
+    /// The files to which the part has been exported since it was last edited or moved.
     var exportPaths: [String] = []
 
     init(id: Int, key: StateHash, part: Lecture.Part) {
@@ -29,6 +29,15 @@ extension PartList {
       self.key = key
       self.part = part
       version = part.version
+    }
+
+    /// Returns a copy for another list, which has other IDs and another lecture.
+    func copy(withID id: Int) -> Entry {
+      var copy = Entry(id: id, key: key, part: part)
+      copy.verdict = verdict
+      copy.earlierVersions = earlierVersions
+      copy.exportPaths = exportPaths
+      return copy
     }
 
     func hasHad(_ other: StateHash) -> Bool { other == version || earlierVersions.contains(other) }

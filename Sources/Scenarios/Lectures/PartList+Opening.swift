@@ -5,65 +5,53 @@ internal import Simulation
 /// Reads a lecture into the list, without losing a part that the user has made or edited.
 extension PartList {
   /// Puts a lecture first, in place of the previous one.
-  package mutating func open(_ lecture: Lecture, at path: String) {
-    allEntries = entries
-    undoStack = []
-    read(lecture, at: path)
-  }
-
-  /// Puts the open lecture back as its file now has it; returns whether that has discarded edits.
   ///
-  /// `undoReload` brings them back.
-  package mutating func reload(_ lecture: Lecture, at path: String) -> Bool {
-    func isDiscarded(_ entry: Entry) -> Bool {
-      entry.isFromLecture && (entry.isDeleted || entry.authorship == .unsaved)
+  /// If it is the open lecture, the parts that the user has moved or deleted stay so.
+  package mutating func open(_ lecture: Lecture, at path: String) {
+    if path != lecturePath {
+      allEntries = entries
+      undoStack = []
     }
-    let discardsEdits: Bool = isLectureRearranged || allEntries.contains(where: isDiscarded)
-    if discardsEdits { undoStack.append(.reload(allEntries, openLecture)) }
-    allEntries.removeAll(where: isDiscarded)
+    guard path == lecturePath, isLectureRearranged else { return read(lecture, at: path) }
+    let arranged: [Entry] = allEntries
+    for index in allEntries.indices where allEntries[index].isFromLecture {
+      allEntries[index].isDeleted = false
+    }
     read(lecture, at: path)
-    return discardsEdits
+    arrange(like: arranged)
   }
 
-  package var canUndoReload: Bool { if case .reload? = undoStack.last { true } else { false } }
-
-  /// Restores the list from before the reload, and keeps what the user has added since.
-  package mutating func undoReload() {
-    guard case .reload(let earlierEntries, let earlierLecture)? = undoStack.last else { return }
-    undoStack.removeLast()
-    let restored: [Entry] = earlierEntries.map { earlier in
-      guard var entry = self[id: earlier.id], entry.version != earlier.version else {
-        return earlier
+  /// Gives the entries their earlier positions; a new part follows the one before it in the file.
+  private mutating func arrange(like earlier: [Entry]) {
+    let ids = Set(allEntries.map(\.id))
+    var position: Int = -1
+    let placed: [(position: Int, entry: Entry)] = allEntries.map { entry in
+      let same: Int? = earlier.firstIndex { $0.id == entry.id }
+      let replaced: Int? = earlier.firstIndex {
+        !ids.contains($0.id) && $0.part.title == entry.part.title
       }
-      entry.isFromLecture = earlier.isFromLecture
-      return entry
+      position = same ?? replaced ?? position
+      var entry: Entry = entry
+      if let same { entry.isDeleted = earlier[same].isDeleted }
+      return (position, entry)
     }
-    let restoredIDs = Set(restored.map(\.id))
-    let added: [Entry] = allEntries.filter {
-      !restoredIDs.contains($0.id) && $0.authorship != .read
-    }
-    allEntries = restored + added.map(\.outsideLecture)
-    openLecture = earlierLecture
+    // A lecture cannot open without a part.
+    guard placed.contains(where: { $0.entry.isFromLecture && !$0.entry.isDeleted }) else { return }
+    allEntries = placed.sorted { $0.position < $1.position }.map(\.entry)
+    openLecture?.isRearranged = true
   }
 
-  /// Returns what an entry has become after its lecture was read again, or after that was undone.
+  /// Returns what an entry has become after its lecture was read again.
   ///
   /// That is the nearest part with the same lines, or else with the same title, or else at its position.
   package func counterpart(of id: Int, in earlier: PartList) -> Entry? {
-    if let kept = self[id: id] { return kept }
+    if let kept = entries.first(where: { $0.id == id && $0.isFromLecture }) { return kept }
     let position: Int = earlier.index(of: id) ?? 0
     let old: Entry? = earlier[id: id]
     let nearest: [Entry] = entries.filter(\.isFromLecture).enumerated()
       .sorted { abs($0.offset - position) < abs($1.offset - position) }.map(\.element)
     let withSameLines: Entry? = nearest.first { $0.key == old?.key }
     return withSameLines ?? nearest.first { $0.part.title == old?.part.title } ?? nearest.first
-  }
-
-  /// Notes that the parts have been written to a file, in which the user may go on editing them.
-  package mutating func recordExport(to path: String) {
-    for index in allEntries.indices where !allEntries[index].isDeleted {
-      allEntries[index].exportPaths = (allEntries[index].exportPaths + [path]).uniqued()
-    }
   }
 
   private mutating func read(_ lecture: Lecture, at path: String) {
@@ -111,6 +99,7 @@ extension PartList {
     let isUsersOwn: Bool = (listed?.authorship ?? .read) != .read
     entry.authorship = isUsersOwn ? .saved : .read
     entry.earlierVersions = listed?.earlierVersions ?? []
+    if let listed, listed.version == entry.version { entry.exportPaths = listed.exportPaths }
     return entry
   }
 }

@@ -58,6 +58,10 @@ package struct PartList: Sendable {
   /// The ID for the next entry or note.
   var nextID: Int = 1
   var undoStack: [Edit] = []
+  /// The versions of parts that a saved session has; a journal does not record them.
+  var savedVersions: Set<StateHash> = []
+  /// The unassigned notes that a saved session or an export has; a journal does not record them.
+  var savedNotes: Set<ListedNote> = []
 
   package init() {}
 

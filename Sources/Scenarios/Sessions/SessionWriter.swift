@@ -112,9 +112,14 @@ package struct SessionWriter: Sendable {
   }
 
   /// Returns the lines that record the changes to the screen and to the list of parts.
-  package mutating func lines(_ context: SessionContext) -> [String] {
+  package mutating func lines(
+    _ context: SessionContext, writingPathsWith shorten: (String) -> String = { $0 }
+  ) -> [String] {
     defer { writtenContext = context }
-    return finishedBlock(context.entries(since: writtenContext).map(\.text))
+    let entries: [Session.Entry] = context.entries(since: writtenContext).map {
+      if case .partList(let line) = $0 { .partList(line.mappingPath(shorten)) } else { $0 }
+    }
+    return finishedBlock(entries.map(\.text))
   }
 
   private mutating func finishedBlock(_ lines: [String]) -> [String] {

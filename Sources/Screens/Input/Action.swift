@@ -169,8 +169,6 @@ package enum UpdateEffect: Hashable, Sendable {
   case openPart(PartList.Place)
   /// Read the open lecture or lesson again, and return to the current part and stop.
   case reload
-  /// Bring back the list from before a reload, and return to the current part and stop.
-  case undoReload
   /// Replace the current session with a new cluster of this configuration.
   case startCluster(Configuration)
   /// Answer a question in a new session, and keep the current one to return to.

@@ -1,6 +1,7 @@
 internal import Evidence
 internal import Language
 internal import Questions
+internal import Scenarios
 internal import Search
 internal import Simulation
 
@@ -68,7 +69,7 @@ indirect enum DeferredAction {
   case search(SearchCommand), recordNearestMiss(Attack)
   case goToBranch(Int), goToLessonStop(Int), goToPreviousLessonStop
   case playAnswer(question: Int?)
-  case parts(PartsCommand)
+  case parts(PartsCommand), replaceParts(PartList)
   case playChoice(ChoicePlan, words: String)
   case suspendRun, setSpeed(Speed)
   case open(any Window), closeWindow

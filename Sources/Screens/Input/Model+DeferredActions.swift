@@ -62,6 +62,7 @@ extension Model {
     case .goToPreviousLessonStop: try moveInLesson(previousLessonMove)
     case .playAnswer(let number): try playAnswer(toQuestion: number)
     case .parts(let command): return try execute(command)
+    case .replaceParts(let parts): scenarioLibrary.parts = parts
     case .playChoice(let plan, let words):
       history.seek(plan.step)
       try give(.setUp(LogSetUp(choice: plan, asking: words)))

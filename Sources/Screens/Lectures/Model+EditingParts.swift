@@ -19,7 +19,6 @@ extension Model {
         scenarioLibrary.parts.move(try entry(number).id, toPositionOf: try entry(position).id)
         confirmEdit("part \(number) is now part \(position)", selecting: position)
       case .delete(let numbers): try deleteParts(numbers)
-      case .undo where parts.canUndoReload: return .undoReload
       case .undo:
         let numbers: [Int] = scenarioLibrary.parts.undo().compactMap { parts.number(of: $0) }
         guard let first = numbers.first, let last = numbers.last else {

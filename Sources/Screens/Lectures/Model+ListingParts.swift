@@ -45,6 +45,11 @@ extension Model {
     scenarioLibrary.parts.recordExport(to: path)
   }
 
+  /// Notes that a file has this session, with its notes and questions.
+  package mutating func recordSaveOfSession() {
+    scenarioLibrary.parts.recordSave(of: entriesOfSession, notes: teachingAids.writtenNotes)
+  }
+
   /// Lists a question whose outcome has just been reached.
   mutating func listShownOutcome(of question: AskedQuestion) {
     guard listsQuestions, question.isAnswered, !question.parts.isEmpty, let shownOutcome else {
@@ -89,14 +94,16 @@ extension Model {
   }
 
   /// The number of listed parts that are neither this session's lesson nor one of its questions.
-  package var partCountBeyondSession: Int {
+  package var partCountBeyondSession: Int { parts.entries.count - entriesOfSession.count }
+
+  private var entriesOfSession: [PartList.Entry] {
     var copy: History = history
     var keys: Set<StateHash> = []
     for (branch, question) in answeredQuestions {
       copy.go(to: branch, step: question.end)
       keys.insert(copy.key(of: question))
     }
-    return parts.entries.count { !keys.contains($0.key) && $0.id != teachingAids.shownEntry?.id }
+    return parts.entries.filter { keys.contains($0.key) || $0.id == teachingAids.shownEntry?.id }
   }
 
   /// Whether the current branch has steps of the user's own that no answered question stands for.

@@ -34,6 +34,7 @@ extension Model {
     } else if let text = confirmation(command) {
       notice = Notice(text)
     }
+    recordRemovalOfNotes(by: command, work)
     reportBreakpoint()
   }
 

@@ -23,6 +23,8 @@ struct PendingWork: Sendable {
   /// Whether the command was typed at the `:` prompt, where any error is then shown.
   var wasTypedAtPrompt = false
   let start: WorkStart
+  /// The branches before a `note` or `forget` command, from which undo can restore notes.
+  private(set) var earlierBranches: [Branch] = []
 
   /// Whether the work moves through time; a fault, a repair or a request leaves a run running.
   var pausesRun: Bool {
@@ -43,6 +45,10 @@ struct PendingWork: Sendable {
 
   init(_ command: TimeCommand, in history: History) {
     self.init(.historyNavigation(command), ResumableOperation(command), in: history)
+    switch command {
+    case .note, .forget: earlierBranches = history.branches
+    default: break
+    }
   }
 }
 

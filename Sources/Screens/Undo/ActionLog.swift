@@ -48,6 +48,8 @@ struct ActionLog: Sendable {
     let firstStep: HistoryPosition
     let lastStep: Int
     let activity: Activity
+    /// The value of `actionCount` after this action.
+    let number: Int
   }
 
   /// An undo that `redo` can reverse, as long as the history stays at `position`.
@@ -57,11 +59,16 @@ struct ActionLog: Sendable {
     let undoneState: UndoableState?
     /// The name of the branch that the undo has made, if any.
     let newBranchName: String?
+    /// The note in place of which the undo has restored an earlier one, if it has done that.
+    var undoneNote: String?
   }
 
   private static let maxEntries: Int = 1_000
 
   private(set) var entries: [Entry] = []
+  /// The number of entries that were ever added.
+  private(set) var actionCount: Int = 0
+  var noteRemovals: [NoteRemoval] = []
   var undos: [Undo] = []
   var stateBeforeInput: UndoableState?
   var activity: Activity?
@@ -77,11 +84,22 @@ struct ActionLog: Sendable {
     let start: Int = min(before.position.step, history.lastCommonStep(branch, history.branch))
     guard start < history.step else { return }
     if entries.count == Self.maxEntries { entries.removeFirst() }
+    actionCount += 1
     entries.append(
       Entry(
         before: before, replicaBeforeSelecting: replicaBeforeSelecting,
         firstStep: history.storedPosition(ofStep: start + 1), lastStep: history.step,
-        activity: activity))
+        activity: activity, number: actionCount))
+  }
+
+  /// Returns the latest removal of notes, unless the current branch has a later action of the user's.
+  func latestNoteRemoval(in history: History) -> NoteRemoval? {
+    guard let removal = noteRemovals.last else { return nil }
+    let hasLaterAction: Bool = entries.contains {
+      $0.number > removal.actionCount && $0.activity != .automaticRequest
+        && $0.isOnCurrentBranch(of: history)
+    }
+    return hasLaterAction ? nil : removal
   }
 
   /// Returns the last entry that has contributed to the current branch up to a step.

@@ -16,7 +16,7 @@ extension Model {
     case .action(let entry): try undo(entry, upTo: entry.lastStep)
     case .commands(let start): try undoCommands(after: start, upTo: history.step)
     case .answeredQuestion(let question): try undo(question)
-    case .reload: return .undoReload
+    case .notes(let removal): try restoreNotes(removal)
     case .session: return .returnToEarlierSession
     }
     return .none
@@ -141,6 +141,7 @@ extension Model {
     isRunning = false
     guard let undo = actionLog.undos.popLast() else { return .none }
     guard let state = undo.undoneState else { return .returnToLaterSession }
+    if let note = undo.undoneNote { try performHistoryCommand(.note(note)) }
     guard let branch = history.index(ofBranchAt: state.position) else {
       throw InputRefusal("the branch with the undone command was deleted")
     }

@@ -4,6 +4,7 @@ internal import Simulation
 extension Model {
   /// Nil if the user has given no command.
   var undoTarget: UndoTarget? {
+    if let removal = actionLog.latestNoteRemoval(in: history) { return .notes(removal) }
     let lastAction: ActionLog.Entry? = actionLog.lastEntry(upTo: history.step, in: history)
     let hasJustActed: Bool = lastAction?.lastStep == history.step
     if upcomingCommand != nil, !hasJustActed { return .nextCommand }
@@ -12,7 +13,6 @@ extension Model {
       return .answeredQuestion(question)
     }
     if let command = lastUserCommand(after: lastGivenStep) { return command }
-    if canUndoReload { return .reload }
     return playback.hasEarlierSession ? .session : nil
   }
 

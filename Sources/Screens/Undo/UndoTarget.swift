@@ -9,8 +9,8 @@ enum UndoTarget {
   case answeredQuestion(AskedQuestion)
   /// The commands after this step, which are from before the session was opened or from a replay.
   case commands(after: Int)
-  /// The reload that has opened this session, and has discarded edits.
-  case reload
+  /// The command that has replaced or removed a note, or has deleted branches with notes.
+  case notes(NoteRemoval)
   /// The question or the new start that has opened this session.
   case session
 }

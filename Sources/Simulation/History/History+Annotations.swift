@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Renaming and deleting branches, and editing notes and breakpoints.
+/// Renaming, deleting and restoring branches, and editing notes and breakpoints.
 extension History {
   // MARK: Branches
 
@@ -54,6 +54,30 @@ extension History {
     branches = remainingBranches
     branchLookup = BranchLookup(branches)
     branch = newIndices[branch] ?? 0
+  }
+
+  /// Replays a deleted branch with its notes and questions, and returns its index.
+  ///
+  /// `earlier` is the list of branches from before the deletion, and `index` refers to it. Replaying
+  /// follows any branch that has since been made with the same commands.
+  package mutating func restoreBranch(_ index: Int, from earlier: [Branch]) throws(CommandError)
+    -> Int
+  {
+    let old: Branch = earlier[index]
+    if let existing = branches.firstIndex(where: { $0.id == old.id }) { return existing }
+    let parent: Int = try restoreBranch(old.parent ?? 0, from: earlier)
+    let branchCount: Int = branches.count
+    go(to: parent, step: old.forkStep)
+    for offset in 0..<old.actions.count { _ = try performAndRecord(old.actions[offset]) }
+    if branch >= branchCount, self.index(named: old.name) == nil {
+      try renameCurrentBranch(to: old.name, isDefault: old.hasDefaultName)
+    }
+    for question in old.questions { store(question) }
+    for oldNote in old.notes where note(at: oldNote.step) == nil {
+      seek(oldNote.step)
+      try setNote(oldNote.text)
+    }
+    return branch
   }
 
   // MARK: Notes

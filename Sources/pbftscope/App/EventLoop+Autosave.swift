@@ -1,3 +1,4 @@
+internal import Scenarios
 internal import Screens
 
 /// Writes the journals, and keeps any that fails until it can be written.
@@ -39,15 +40,23 @@ extension EventLoop {
     return journal.isFullySaved ? "; the previous session is saved (pbftscope resume --list)" : ""
   }
 
-  /// Autosaves the sessions for the last time, and reports any failure on stderr.
+  /// Autosaves the sessions for the last time, prunes the journals, and says on stderr where the work is.
   ///
-  /// The report appears once the terminal has been restored.
+  /// The message appears once the terminal has been restored.
   mutating func autosaveBeforeExit() {
     writeJournals(isLast: true)
-    if let autosaveProblem {
-      StandardStreams.writeMessage(
-        "pbftscope: the latest steps were not autosaved: \(autosaveProblem)")
-    }
+    autosaveFolder?.prune()
+    if let messageAtExit { StandardStreams.writeMessage("pbftscope: \(messageAtExit)") }
+  }
+
+  var messageAtExit: String? {
+    if let autosaveProblem { return "the latest steps were not autosaved: \(autosaveProblem)" }
+    guard let work = model.parts.unsavedWork, let path = journal?.pathInFolder else { return nil }
+    return """
+      your work is in a journal: \(work). To continue, run
+        \(resumeCommand(for: path))
+      There, `:export NAME.pbft` keeps it as a lecture.
+      """
   }
 
   private mutating func writeJournals(isLast: Bool) {

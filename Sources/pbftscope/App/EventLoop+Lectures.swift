@@ -44,28 +44,23 @@ extension EventLoop {
     let place: PartList.Place? = model.placeInLecture
     guard let path = model.pathToReload, let run = open(path), run.session == nil else { return }
     do throws(InputRefusal) {
-      var discardsEdits: Bool = false
-      if let lecture = run.lecture {
-        discardsEdits = model.reloadParts(earlier, from: lecture.value, at: lecture.path)
-        openCounterpart(of: place, in: earlier)
-      } else {
+      if run.lecture == nil {
         try model.go(to: stop)
+      } else if let entry = model.parts.counterpart(of: place?.id ?? 0, in: earlier) {
+        openPart(at: PartList.Place(entry.id, at: place?.inLesson ?? .start))
       }
-      try model.confirmReload(discardingEdits: discardsEdits)
+      try model.confirmReload(of: earlier)
     } catch { model.report(error) }
   }
 
-  mutating func undoReload() {
-    let reloaded: PartList = model.parts
-    let place: PartList.Place? = model.placeInLecture
-    model.undoReloadOfParts()
-    if model.playingPartID != nil { openCounterpart(of: place, in: reloaded) }
-    model.showNotice("the parts are as they were before the reload")
-  }
-
-  /// Opens the part that has taken the place of one in an earlier state of the list.
-  private mutating func openCounterpart(of place: PartList.Place?, in earlier: PartList) {
-    guard let entry = model.parts.counterpart(of: place?.id ?? 0, in: earlier) else { return }
-    openPart(at: PartList.Place(entry.id, at: place?.inLesson ?? .start))
+  /// Offers the edits of a lecture that has just been opened, if only a journal has them.
+  mutating func offerUnexportedEdits(of lecture: Lecture, at path: String) {
+    guard let (journal, edited) = autosaveFolder?.latestEdits(ofLectureAt: path),
+      edited.hasUnexportedEdits(missingFrom: model.parts)
+    else { return }
+    var list: PartList = edited
+    if journal.isOlder(thanFileAt: path) { list.open(lecture, at: path) }
+    list.addOwnWork(of: model.parts)
+    model.offer(list, editedAt: journal.formattedTime, resumedBy: resumeCommand(for: journal.path))
   }
 }

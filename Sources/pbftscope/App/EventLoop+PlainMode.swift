@@ -96,7 +96,6 @@ extension EventLoop {
     case .open(let path): open(path, by: InterruptHandler.read)
     case .openPart(let place): openPart(at: place)
     case .reload: reload()
-    case .undoReload: undoReload()
     case .startCluster(let configuration): startCluster(configuration)
     case .askInNewSession(let session): ask(in: session)
     case .startOver: startOver()

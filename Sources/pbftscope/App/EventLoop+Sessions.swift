@@ -24,6 +24,7 @@ extension EventLoop {
       try SessionFile.save(
         model, on: scenario, to: resolvedPath, mayReplace: overwritableFiles.contains(resolvedPath))
       overwritableFiles.record(resolvedPath)
+      model.recordSaveOfSession()
       let stepCount = model.history.stepCount
       model.showNotice(
         "saved: \(path), \(pluralised(stepCount, "step")); pbftscope \(shellQuoted(path)) opens it\(remarkOnOtherParts)"
@@ -51,6 +52,7 @@ extension EventLoop {
       openPart(at: PartList.Place(entry.id, at: .start))
     }
     model.restoreScreen(of: run)
+    if let lecture = run.lecture { offerUnexportedEdits(of: lecture.value, at: lecture.path) }
     model.show(report: run.report.lines)
   }
 

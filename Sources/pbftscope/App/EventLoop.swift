@@ -207,7 +207,6 @@ struct EventLoop {
       loadWithProgress(path, on: &console) { eventLoop, read in eventLoop.open(path, by: read) }
     case .openPart(let place): openPart(at: place)
     case .reload: reload()
-    case .undoReload: undoReload()
     case .startCluster(let configuration): startCluster(configuration)
     case .askInNewSession(let session): ask(in: session)
     case .startOver: startOver()

@@ -102,9 +102,7 @@ func homeFolder(_ environment: [String: String]) -> String? {
 }
 
 /// Returns the path with the home folder abbreviated to `~`.
-func shortPath(_ path: String, _ environment: [String: String]) -> String {
-  guard let home = homeFolder(environment), home.count > 1, path.hasPrefix(home + "/") else {
-    return path
-  }
+func shortPath(_ path: String, home: String?) -> String {
+  guard let home, home.count > 1, path.hasPrefix(home + "/") else { return path }
   return "~" + path.dropFirst(home.count)
 }

@@ -10,7 +10,9 @@ extension Model {
   mutating func listParts(of run: SessionFile.LoadedRun) {
     if let lecture = run.lecture { return beginLecture(lecture.value, at: lecture.path) }
     guard parts.entries.isEmpty, let journalled = run.journalledParts else {
-      return listSession(from: run.source, comments: run.comments)
+      listSession(from: run.source, comments: run.comments)
+      if run.session != nil { recordSaveOfSession() }
+      return
     }
     adopt(journalled)
     show(report: journalled.warnings)

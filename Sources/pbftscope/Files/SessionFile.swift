@@ -31,9 +31,7 @@ enum SessionFile {
     }
 
     /// The list of lessons and questions, if the file is a journal.
-    var journalledParts: JournalledPartList? {
-      session.flatMap { JournalledPartList($0) { BuiltInScenario(named: $0)?.text } }
-    }
+    var journalledParts: JournalledPartList? { session.flatMap { JournalledPartList($0) } }
 
     /// Creates a run from an initial history and an optional scenario, with no recorded user
     /// actions.

@@ -21,7 +21,7 @@ struct SettingsFile {
     var (text, problems) = ("", [String]())
     let path = xdgFolder("XDG_CONFIG_HOME", ".config", environment).map { $0 + "/config" }
     exists = path.map { access($0, F_OK) == 0 } ?? false
-    displayPath = path.map { shortPath($0, environment) }
+    displayPath = path.map { shortPath($0, home: homeFolder(environment)) }
     let pathForErrors = displayPath ?? ""
     if let path {
       do throws(FileError) { text = try Self.read(path) } catch {

@@ -41,7 +41,6 @@ final class Journal {
   init(of model: Model, from loadedRun: SessionFile.LoadedRun, in folder: StateFolder) {
     self.folder = folder
     scenario = loadedRun.scenario
-    folder.prune()
     startNewFile()
     let historyText: String = Self.text(takeNewLines(model))
     initialFileText?.append(historyText)
@@ -70,9 +69,9 @@ final class Journal {
   /// Makes this the session that `resume` opens, from the next call of `record` on.
   func makeNewest() { mustBecomeNewest = true }
 
-  /// Deletes the file, unless it holds the user's own work; returns whether it did.
+  /// Deletes the file, unless it holds the user's own work or words; returns whether it did.
   func removeIfOnlyViewed() -> Bool {
-    guard let file, StateFolder.isOnlyViewed(file.path) else { return false }
+    guard let file, StateFolder.isDisposable(file.path) else { return false }
     file.remove()
     return true
   }
@@ -82,6 +81,9 @@ final class Journal {
     writer.writtenContext.screen = .initial
     initialFileText = writer.fileHeader(scenario, program: PBFTScope.version)
   }
+
+  /// The file's path; nil if it has none yet, or is a session of the user's outside the folder.
+  var pathInFolder: String? { file.flatMap { folder.contains($0) ? $0.path : nil } }
 
   /// Whether the journal file exists and no lines are waiting to be written.
   var isFullySaved: Bool { file != nil && pendingLines.isEmpty }
@@ -98,7 +100,7 @@ final class Journal {
     if file == nil, lines.isEmpty, !mustBecomeNewest {
       context.screen = writer.writtenContext.screen
     }
-    return lines + writer.lines(context)
+    return lines + writer.lines(context, writingPathsWith: pathForJournal)
   }
 
   private static func text(_ lines: [String]) -> String {
@@ -151,7 +153,6 @@ final class Journal {
       }
       self.file = file
       initialFileText = nil
-      folder.prune()
     }
     if let file, folder.contains(file) { file.touch() }
     needsSync = true

@@ -1,12 +1,15 @@
 internal import Language
 internal import Platform
+internal import Scenarios
 
 /// The folder that holds the autosave journals: `$XDG_STATE_HOME/pbftscope`, or
 /// `~/.local/state/pbftscope`.
 struct StateFolder {
   let path: String
 
-  /// How many journals with the user's own work are kept, and how many others.
+  /// How many journals with the user's commands are kept, and how many that were only viewed.
+  ///
+  /// Journals with the user's words are all kept, and do not count.
   static let maxJournals = 20
   private static let viewedEnding: String = "-viewed.pbft"
 
@@ -47,6 +50,13 @@ struct StateFolder {
     var formattedTime: String {
       StateFolder.formatTime(modificationTime.tv_sec, "%Y-%m-%d %H:%M:%S")
     }
+
+    func isOlder(thanFileAt path: String) -> Bool {
+      var status: stat = stat()
+      guard stat(path, &status) == 0 else { return false }
+      let other: timespec = status.modificationTime
+      return (modificationTime.tv_sec, modificationTime.tv_nsec) < (other.tv_sec, other.tv_nsec)
+    }
   }
 
   /// The path of everything in the folder, which is quicker to list than the journals.
@@ -75,6 +85,35 @@ struct StateFolder {
       )
     }
   }
+
+  /// The journals, newest first, except that one that was only viewed follows all with the user's words.
+  var journalsToResume: [Entry] {
+    let all: [Entry] = journals
+    let count: Int = all.lastIndex { Self.hasUsersWords($0.path) }.map { $0 + 1 } ?? 0
+    let postponed: [Entry] = all[..<count].filter { Self.isDisposable($0.path) }
+    let postponedPaths = Set(postponed.map(\.path))
+    return all[..<count].filter { !postponedPaths.contains($0.path) } + postponed + all[count...]
+  }
+
+  /// Returns the newest journal in which the user has edited a lecture, and its list of parts.
+  func latestEdits(ofLectureAt path: String) -> (journal: Entry, list: PartList)? {
+    for journal in journals {
+      guard let text = JournalText(at: journal.path), text.editsList,
+        text.namesLecture(at: pathForJournal(path)) || text.namesLecture(at: path),
+        let session = try? Scenario(parsing: readText(journal.path).text).session,
+        let list = JournalledPartList(session)?.list, list.lecturePath == path, list.isLectureEdited
+      else { continue }
+      return (journal, list)
+    }
+    return nil
+  }
+
+  static func hasUsersWords(_ path: String) -> Bool {
+    JournalText(at: path)?.hasUsersWords ?? false
+  }
+
+  /// Returns whether a journal was only viewed, and has none of the user's words from earlier sessions.
+  static func isDisposable(_ path: String) -> Bool { isOnlyViewed(path) && !hasUsersWords(path) }
 
   /// Returns whether `name` is a journal's file name, such as `2026-03-09-141502-4711.pbft`,
   /// optionally with a counter and `-viewed` before the extension.
@@ -113,13 +152,14 @@ struct StateFolder {
     else { return }
     try file.move(to: file.path.dropLast(Self.viewedEnding.count) + ".pbft")
     JournalFile.syncFolder(path)
-    prune()
   }
 
-  /// Deletes all but the newest `maxJournals` journals of each kind; a journal that a running
-  /// program has locked is kept.
+  /// Deletes all but the newest `maxJournals` journals of each kind.
+  ///
+  /// A journal with the user's words is kept, and so is one that a running program has locked.
   func prune() {
-    let byKind: [Bool: [Entry]] = Dictionary(grouping: journals) {
+    let prunable: [Entry] = journals.filter { !Self.hasUsersWords($0.path) }
+    let byKind: [Bool: [Entry]] = Dictionary(grouping: prunable) {
       $0.path.hasSuffix(Self.viewedEnding)
     }
     for entry in byKind.values.flatMap({ $0.dropFirst(Self.maxJournals) }) {
@@ -152,9 +192,9 @@ extension StateFolder {
 
 /// The output of `resume --list`.
 extension StateFolder {
-  /// One line for each journal, the newest first.
+  /// One line for each journal, in the order in which `resume` tries them.
   var listingLines: [String] {
-    journals.map { "\($0.formattedTime)  \($0.summary)  \($0.path)" }
+    journalsToResume.map { "\($0.formattedTime)  \($0.summary)  \($0.path)" }
   }
 }
 
@@ -189,7 +229,8 @@ extension StateFolder.Entry {
       .first ?? "0"
     let title = lines.first { $0.hasPrefix("title ") }?.dropFirst(6) ?? "untitled"
     let inUseSuffix = JournalFile.isLocked(path) ? "  open now" : ""
-    return "step \(step)\(inUseSuffix)  \(title)"
+    let wordsSuffix = StateFolder.hasUsersWords(path) ? "  has your notes or edits" : ""
+    return "step \(step)\(inUseSuffix)\(wordsSuffix)  \(title)"
   }
 }
 

@@ -146,7 +146,8 @@ struct Doctor: ParsableCommand {
     }
     guard access(folder.path, W_OK) == 0 else {
       return Diagnostic(
-        "sessions", "not saved: \(shortPath(folder.path, environment)) cannot be written to",
+        "sessions",
+        "not saved: \(shortPath(folder.path, home: homeFolder(environment))) cannot be written to",
         isProblem: true)
     }
     var fileSystem = statvfs()
@@ -156,7 +157,7 @@ struct Doctor: ParsableCommand {
     let savedSessionCount = folder.journals.count
     return Diagnostic(
       "sessions",
-      "\(savedSessionCount) saved in \(shortPath(folder.path, environment))"
+      "\(savedSessionCount) saved in \(shortPath(folder.path, home: homeFolder(environment)))"
         + (isFreeSpaceKnown ? ", \(freeMegabytes) MB free" : ""),
       isProblem: isFreeSpaceKnown && freeMegabytes < 10)
   }

@@ -94,6 +94,10 @@ struct OpenCommand: ParsableCommand {
       overwritableFiles: loadedRun.isSafeToOverwrite && toLine == nil
         ? overwritableFiles : OverwritableFiles())
     if file == nil { eventLoop.firstConfiguration = loadedRun.history.world.configuration }
+    if let lecture = loadedRun.lecture {
+      eventLoop.model.display.isPlainMode = preferences.isPlain
+      eventLoop.offerUnexportedEdits(of: lecture.value, at: lecture.path)
+    }
     if preferences.isPlain {
       try eventLoop.runPlainMode(reporting: preferences.settingsErrors)
     } else {

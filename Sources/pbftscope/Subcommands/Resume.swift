@@ -10,8 +10,11 @@ struct Resume: ParsableCommand {
     abstract: "Continue the last session, even if pbftscope crashed.",
     discussion: """
       Every session is autosaved to a journal file in $XDG_STATE_HOME/pbftscope or ~/.local/state/pbftscope. \
-      The last \(StateFolder.maxJournals) journals with your own commands or notes are kept, and as many others. Without a file, this command continues the newest session \
-      that is not already open.
+      A journal with your notes, titles or edits of the list is never deleted. Of the others, the last \(StateFolder.maxJournals) with your commands are kept, \
+      and as many that you only viewed.
+
+      Without a file, this command continues the first session of --list that is not already open. That list has the \
+      newest first, but a session that you only viewed comes after those with your notes, titles or edits.
 
       EXAMPLE:
         pbftscope resume --list
@@ -22,7 +25,7 @@ struct Resume: ParsableCommand {
     completion: .file())
   var file: String?
 
-  @Flag(help: "List the autosaved sessions, newest first, with end time, step and title.")
+  @Flag(help: "List the autosaved sessions, with end time, step and title.")
   var list = false
 
   @Option(
@@ -40,8 +43,9 @@ struct Resume: ParsableCommand {
       do { try folder.checkReadable() } catch { throw fail(error.message) }
     }
     if list {
-      try LineWriter.print(folder.listingLines)
-      if folder.listingLines.isEmpty {
+      let lines: [String] = folder.listingLines
+      try LineWriter.print(lines)
+      if lines.isEmpty {
         StandardStreams.writeMessage("pbftscope: there are no autosaved sessions yet")
       }
       return
@@ -77,10 +81,17 @@ struct Resume: ParsableCommand {
     let loadedRun = recoveredSession.loadedRun
     var model = preferences.makeModel(of: loadedRun)
     let quit: String = preferences.isPlain ? "`quit`" : "quit with \(model.keys.name(of: .quit))"
-    model.showNotice("resumed the last session; you can \(quit) and resume it again")
+    let skipsViewedSession: Bool =
+      file == nil
+      && folder.journals.prefix { $0.path != journalFile.path }.contains {
+        StateFolder.isDisposable($0.path) && !JournalFile.isLocked($0.path)
+      }
+    model.showNotice(
+      skipsViewedSession
+        ? "resumed your last work; `pbftscope resume --list` also has what you viewed since"
+        : "resumed the last session; you can \(quit) and resume it again")
     model.listParts(of: loadedRun)
     model.restoreScreen(of: loadedRun)
-    folder.prune()
     let journal: Journal
     if recoveredSession.isAppendable {
       journal = Journal(
@@ -121,21 +132,21 @@ struct Resume: ParsableCommand {
       guard file == nil else { throw error }
       // The automatically chosen journal (autosave file) failed to load, so suggest an older one
       // that does load.
-      let fallbackJournal = folder.journals.drop { $0.path != journal.path }.dropFirst().first {
-        entry in
-        guard let olderJournal = try? JournalFile(appendingTo: entry.path) else { return false }
-        return (try? RecoveredSession(of: olderJournal, limit: limit))?.loadedRun.session != nil
-      }
+      let fallbackJournal = folder.journalsToResume.drop { $0.path != journal.path }.dropFirst()
+        .first { entry in
+          guard let olderJournal = try? JournalFile(appendingTo: entry.path) else { return false }
+          return (try? RecoveredSession(of: olderJournal, limit: limit))?.loadedRun.session != nil
+        }
       let suggestion =
         fallbackJournal.map {
-          "resume the previous session with `pbftscope resume \(shellQuoted($0.path))`"
+          "resume the previous session with `\(resumeCommand(for: $0.path))`"
         }
         ?? "there is no other session to resume in \(folder.path)"
       throw FileError("\(error.message); \(suggestion)")
     }
   }
 
-  /// Opens and locks the journal (autosave file) to resume from: the named file, or else the newest
+  /// Opens and locks the journal (autosave file) to resume from: the named file, or else the first
   /// usable one.
   private func openJournal(_ folder: StateFolder) throws(FileError) -> JournalFile {
     if let file {
@@ -146,7 +157,7 @@ struct Resume: ParsableCommand {
       guard try RecoveredSession.hasSessionHeader(journal) else { throw noSessionError(file) }
       return journal
     }
-    for entry in folder.journals {
+    for entry in folder.journalsToResume {
       // Skip journals that another process is using, and journals whose `session` header line was
       // lost in a power cut.
       if let journal = try? JournalFile(appendingTo: entry.path),

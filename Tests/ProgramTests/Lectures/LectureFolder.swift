@@ -72,9 +72,9 @@ final class LectureFolder {
   }
 
   /// Returns what the program prints, followed by its exit code.
-  func run(_ arguments: String) throws -> String {
+  func run(_ arguments: String, setting variables: String = "") throws -> String {
     try Tmux.shell(
-      "cd '\(path)' && XDG_STATE_HOME='\(path)' '\(builtProgramPath("pbftscope"))' \(arguments) 2>&1; echo exit $?"
+      "cd '\(path)' && \(variables) XDG_STATE_HOME='\(path)' '\(builtProgramPath("pbftscope"))' \(arguments) 2>&1; echo exit $?"
     )
   }
 }

@@ -14,7 +14,8 @@ private final class Lecturer {
   enum Action: CaseIterable {
     case askWithRepeatedNote, askWithNoteAfterOutcome, askWithFullDisk, writeNote, replaceNote
     case rename, giveRepeatedTitle, delete, deleteAndUndo, playPart, annotateLesson
-    case openLecture, export, openOwnExport, reload, reloadAndUndo, startOver, resume
+    case openLecture, export, openOwnExport, reload, startOver, resume
+    case replaceNoteAndUndo, quitAndPrune, quitAndViewLecture, quitAndTakeOffer
   }
 
   private static let repeatedNote = "Ask the class"
@@ -65,9 +66,6 @@ private final class Lecturer {
     typed += keys + "|"
     program.type(keys)
     program.loop?.model.returnToTab()
-    print(
-      "DBG", keys.debugDescription, model.parts.unassignedNotes.map(\.text),
-      model.notice?.text ?? "")
   }
 
   private func choose<Item>(_ items: [Item]) -> Item {
@@ -103,15 +101,19 @@ private final class Lecturer {
     case (.annotateLesson, _):
       type(folder.keys("open", "own.pbft") + "  ")
       writeNote()
-    case (.openLecture, _):
-      let name = choose(Self.lectures)
-      type(folder.keys("open", "\(name).pbft") + " ")
-      headingComment = "# heading of \(name)"
-      writeNote()
+    case (.openLecture, _): annotateLecture()
     case (.export, _): try exportAndCheck()
     case (.openOwnExport, _): try openOwnExport()
-    case (.reload, let number?): reload(inPart: number, undoes: false)
-    case (.reloadAndUndo, let number?): reload(inPart: number, undoes: true)
+    case (.reload, let number?):
+      if entries[number - 1].isFromLecture { type(":parts play \(number)\n:reload\n") }
+    case (.replaceNoteAndUndo, _):
+      if writeNote() != nil { type("\"A slip\nU") }
+    case (.quitAndPrune, _): try quitAndPrune()
+    case (.quitAndViewLecture, _):
+      try quitAndOpen(annotateLecture(), pressing: " ")
+      program.quit()
+      try program.resume()
+    case (.quitAndTakeOffer, _): try quitAndOpen(annotateLecture(), pressing: "\n")
     case (.startOver, _): type("®")
     case (.resume, _):
       typed += "resume|"
@@ -164,10 +166,33 @@ private final class Lecturer {
     forgetTitle(entry.part.title)
   }
 
-  private func reload(inPart number: Int, undoes: Bool) {
-    guard entries[number - 1].isFromLecture else { return }
-    if !undoes { entries.filter(\.isFromLecture).forEach(forgetWords) }
-    type(":parts play \(number)\n:reload\n" + (undoes ? "U" : ""))
+  /// Opens a lecture and writes a note in it; returns the name of its file.
+  @discardableResult
+  private func annotateLecture() -> String {
+    let name = choose(Self.lectures)
+    type(folder.keys("open", "\(name).pbft") + " ")
+    headingComment = "# heading of \(name)"
+    writeNote()
+    return "\(name).pbft"
+  }
+
+  private func quitAndOpen(_ lecture: String, pressing key: String) throws {
+    typed += "quit|"
+    program.quit()
+    try program.startAfresh()
+    type(folder.keys("open", lecture) + key)
+  }
+
+  /// Returns to the words after more sessions than the program keeps journals of.
+  private func quitAndPrune() throws {
+    writeNote()
+    typed += "quit, prune|"
+    program.quit()
+    let journal = try #require(program.folder.journals.first).path
+    try program.startAfresh()
+    program.type(String(repeating: "c®", count: StateFolder.maxJournals + 1))
+    program.quit()
+    try program.resume(journal)
   }
 
   private func openOwnExport() throws {

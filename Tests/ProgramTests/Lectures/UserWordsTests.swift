@@ -196,18 +196,40 @@ import Testing
 
   // MARK: Reloading
 
-  @Test(arguments: [
-    "U", ":reload\nU", ":parts rename 2 \"B\"\n:parts undo\n:parts undo\n", "JU␛", ":parts undo\n",
-  ])
-  func `a reload that discards edits says so, and can be undone`(undo: String) throws {
+  @Test func `a reload keeps a note, and takes the correction of another part`() throws {
+    var program = try folder.open()
+    program.type("  \"Mine\n")
+    try folder.write("week9.pbft", LectureFolder.lecture.replacing("comes first", with: "wins"))
+    program.type(":reload\n")
+    #expect(program.screen.text.contains("Text 2. Mine") && program.titles.count == 3)
+    #expect(try folder.export(&program).contains(#/(?s)say "Mine".*Which request wins/#))
+  }
+
+  @Test func `a reload keeps titles, moves and deletions, which can still be undone`() throws {
     var program = try folder.open()
     let titles = program.titles
-    program.type("  \"Mine\n:parts rename 2 \"Renamed\"\n:parts delete 3\n:reload\n")
-    #expect(program.titles == titles)
-    #expect(program.screen.text.contains("without your edits; U brings them back"))
-    program.type(undo)
-    #expect(program.titles == [titles[0], "Renamed"] && program.place == [1, 2, 0])
-    #expect(program.screen.text.contains("Text 2. Mine"))
+    program.type(":parts rename 1 \"Renamed\"\n:parts move 2 1\n:parts delete 3\n")
+    try folder.write("week9.pbft", LectureFolder.lecture.replacing("comes first", with: "wins"))
+    program.type(":reload\n")
+    #expect(program.titles == [titles[1], "Renamed"])
+    program.type(":parts undo\n")
+    #expect(program.titles == [titles[1], "Renamed", titles[2]])
+    #expect(try folder.export(&program).contains("Which request wins"))
+  }
+
+  @Test func `a reload brings the parts back if all were deleted`() throws {
+    var program = try folder.open()
+    program.type(":parts delete 1\n:parts delete 1\n:parts delete 1\n:reload\n")
+    #expect(program.titles.count == 3)
+  }
+
+  @Test func `a part that was edited here and in the file is listed twice`() throws {
+    var program = try folder.open()
+    program.type("  \"Mine\n")
+    try folder.write("own.pbft", LectureFolder.lesson.replacing("Text 2", with: "New"))
+    program.type(":reload\n")
+    #expect(program.screen.text.contains("yours is part 4") && program.place == [1, 2, 0])
+    #expect(try folder.export(&program).contains("say \"Mine\""))
   }
 
   @Test(arguments: [false, true])
@@ -219,20 +241,6 @@ import Testing
     try folder.write("a.pbft", text.replacing("say \"Mine\"\n", with: ""))
     program.type(reloads ? ":reload\n" : folder.keys("open", "a.pbft"))
     #expect(try folder.export(&program) == folder.text(of: "a.pbft"))
-  }
-
-  @Test(arguments: ["parts delete 2", "parts move 1 3"])
-  func `a reload discards nothing if the edit was undone`(edit: String) throws {
-    var program = try folder.open()
-    program.type(":\(edit)\n:parts undo\n:reload\n")
-    #expect(program.model.notice?.text == "the file was read again")
-  }
-
-  @Test func `undoing a reload keeps a note that was written after it`() throws {
-    var program = try folder.open()
-    program.type(" \"Before\n:reload\n\"After\n:parts undo\n")
-    let text = try folder.export(&program)
-    #expect(text.contains("say \"Before\"") && text.contains("say \"After\""))
   }
 
   @Test(arguments: ["b7\nO", "bno commit\nO", "3cOJ↓↓↓\n"])

@@ -28,8 +28,6 @@ package struct Playback: Sendable {
   var undoLog: UndoLog = UndoLog()
   /// Whether the program still holds the session that a question or a new start has replaced.
   var hasEarlierSession: Bool = false
-  /// Whether the session was opened by reading its lecture again.
-  var followsReload: Bool = false
   /// Whether the user has done more than move through the run since it was opened.
   package internal(set) var hasOwnWork: Bool = false
 

@@ -1,0 +1,74 @@
+package import Language
+internal import PBFT
+internal import Simulation
+
+/// Finds the user's work that no file has, apart from a journal.
+extension PartList {
+  /// Notes that the list has been written to a lecture, in which the user may go on editing it.
+  package mutating func recordExport(to path: String) {
+    for index in allEntries.indices where !allEntries[index].isDeleted {
+      allEntries[index].exportPaths = (allEntries[index].exportPaths + [path]).uniqued()
+    }
+    savedNotes.formUnion(unassignedNotes)
+  }
+
+  /// Notes that a saved session has some of the parts and notes.
+  package mutating func recordSave(of saved: [Entry], notes: [NoteIdentity]) {
+    // A session does not have the titles that the user gave in the list.
+    if !isEdited { savedVersions.formUnion(saved.map(\.version)) }
+    savedNotes.formUnion(unassignedNotes.filter { notes.contains($0.identity) })
+  }
+
+  /// What the user has neither saved nor exported, such as "2 parts and 1 note"; nil if nothing.
+  package var unsavedWork: String? {
+    let partCount: Int = entries.count {
+      $0.isOwnWork && $0.exportPaths.isEmpty && !savedVersions.contains($0.version)
+    }
+    let noteCount: Int = unassignedNotes.count { !savedNotes.contains($0) }
+    var items: [String] = []
+    if partCount > 0 { items.append(pluralised(partCount, "part")) }
+    if noteCount > 0 { items.append(pluralised(noteCount, "note")) }
+    if hasUnexportedOrder { items.append("the order of the parts") }
+    return items.isEmpty ? nil : items.joinedAsList()
+  }
+
+  /// Whether the user has ever changed one of the open lecture's parts, or their order.
+  package var isLectureEdited: Bool {
+    isLectureRearranged
+      || entries.contains {
+        $0.isFromLecture && ($0.authorship != .read || !$0.earlierVersions.isEmpty)
+      }
+  }
+
+  /// Returns whether the open lecture has edits that were never exported, and that another list lacks.
+  package func hasUnexportedEdits(missingFrom other: PartList) -> Bool {
+    if hasUnexportedOrder, !other.isLectureRearranged { return true }
+    return entries.contains { entry in
+      entry.isFromLecture && entry.authorship == .unsaved && entry.exportPaths.isEmpty
+        && !other.entries.contains { $0.hasHad(entry.version) }
+    }
+  }
+
+  /// Appends the parts and notes that the user has made in another list.
+  package mutating func addOwnWork(of other: PartList) {
+    for entry in other.entries where entry.isOwnWork {
+      if entries.contains(where: { $0.hasHad(entry.version) }) { continue }
+      allEntries.append(entry.copy(withID: takeID()))
+    }
+    for note in other.unassignedNotes where !unassignedNotes.contains(note) {
+      _ = addNote(note.text, at: note.identity.position)
+    }
+  }
+
+  private var hasUnexportedOrder: Bool {
+    isLectureRearranged && entries.contains { $0.isFromLecture && $0.exportPaths.isEmpty }
+  }
+}
+
+extension PartList.Entry {
+  /// Whether the user has asked, annotated or renamed the part, and the open lecture's file lacks that.
+  fileprivate var isOwnWork: Bool {
+    let hasNotes: Bool = part.scenario.lines.contains { $0.note != nil }
+    return authorship == .unsaved && (verdict != nil || hasNotes || !earlierVersions.isEmpty)
+  }
+}

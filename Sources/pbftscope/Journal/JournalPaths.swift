@@ -1,0 +1,24 @@
+internal import Language
+internal import Platform
+internal import Scenarios
+
+/// The home folder without links, which is the form in which the list of parts has its paths.
+private let resolvedHome: String? = homeFolder(ProcessInfo.processInfo.environment).map(
+  SessionFile.absolutePath)
+
+/// Writes `~` for the home folder, because students hand in their journals.
+func pathForJournal(_ path: String) -> String { shortPath(path, home: resolvedHome) }
+
+/// Returns the shell command that continues a journal.
+func resumeCommand(for journalPath: String) -> String {
+  "pbftscope resume \(shellQuoted(journalPath))"
+}
+
+extension JournalledPartList {
+  init?(_ session: Session) {
+    self.init(
+      session,
+      readingPathsWith: { $0.hasPrefix("~/") ? (resolvedHome ?? "~") + $0.dropFirst() : $0 },
+      builtInText: { BuiltInScenario(named: $0)?.text })
+  }
+}
