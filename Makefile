@@ -90,6 +90,7 @@ pictures:
 	  echo "demos/pictures/$$name.svg"; \
 	  case $$arguments in "export "*) ;; *) arguments="shot $$arguments" ;; esac; \
 	  eval '"$$program"' "$$arguments -o demos/pictures/$$name.svg" || exit 1; \
+	  rm -f demos/pictures/$$name.svg.~*~; \
 	done
 
 format:

@@ -20,7 +20,8 @@ extension TextSequenceDiagram {
     let fragments: [SourceFragment] = blocks.enumerated().map { index, block in
       let text: String =
         (index == 0 ? "sequenceDiagram\n" : "") + block.lines.map { "  \($0)\n" }.joined()
-      return SourceFragment(step: block.step, text: text, size: text.utf16.count)
+      let size: Int = text.utf16.count + (index == 0 ? exportHashLength : 0)
+      return SourceFragment(step: block.step, text: text, size: size)
     }
     return try join(fragments, limit: Self.mermaidCharacterLimit) {
       "the diagram would have \($0) characters, and Mermaid reads at most \(Self.mermaidCharacterLimit)"

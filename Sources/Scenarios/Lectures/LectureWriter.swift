@@ -36,9 +36,13 @@ package struct LectureWriter: Sendable {
       guard shouldContinue(index + 1) else { throw LectureError("the export was stopped") }
       do throws(LectureError) { blocks.append(try text(of: entry, in: list)) } catch {
         omissions.append("part \(index + 1), \(quoted(entry.part.title)), is left out: \(error)")
+        // The part may have the user's words, and will count as exported.
+        let lines: [String] = TextLines(Self.textInPlace(entry.part)).map { "# " + $0 }
+        blocks.append((["# Left out: \(error)".onOneLine] + lines).joined(separator: "\n"))
       }
     }
-    guard !blocks.isEmpty else {
+    let partCount: Int = blocks.count - omissions.count
+    guard partCount > 0 else {
       throw LectureError(
         omissions.first ?? "there is nothing to export; open a lesson, or ask for an outcome")
     }
@@ -50,7 +54,7 @@ package struct LectureWriter: Sendable {
       throw LectureError("nothing was written, because the lecture would not open: \(error)")
     }
     return Output(
-      text: text, partCount: blocks.count, unassignedNoteCount: list.unassignedNotes.count,
+      text: text, partCount: partCount, unassignedNoteCount: list.unassignedNotes.count,
       omissions: omissions)
   }
 

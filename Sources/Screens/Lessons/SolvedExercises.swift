@@ -21,6 +21,14 @@ package struct SolvedExercises: Hashable, Sendable {
     fewestCommands[currentName] = min(count, fewestCommands[currentName] ?? .max)
   }
 
+  /// Repeats on this list what has turned one other list into another.
+  package mutating func applyChanges(from old: SolvedExercises, to new: SolvedExercises) {
+    for name in old.fewestCommands.keys where new.fewestCommands[name] == nil { markUnsolved(name) }
+    for (name, count) in new.fewestCommands where old.fewestCommands[name] != count {
+      recordSolution(name, commands: count)
+    }
+  }
+
   package mutating func markUnsolved(_ name: String) {
     fewestCommands[RenamedDemos.currentName(for: name)] = nil
   }

@@ -19,8 +19,8 @@ extension EventLoop {
     }
     hasReportedAutosaveFailure = autosaveProblem != nil
     if let autosaveFolder,
-      let problem = solvedExercisesFile?.save(
-        model.scenarioLibrary.solvedExercises, in: autosaveFolder)
+      let problem = solvedExercisesFile?.merge(
+        &model.scenarioLibrary.solvedExercises, in: autosaveFolder)
     {
       model.showFileError(problem)
     }

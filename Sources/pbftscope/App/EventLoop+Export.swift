@@ -26,9 +26,9 @@ extension EventLoop {
         return model.showInterruption("stopped the export; \(path) was not written")
       }
       file.write(result.text)
-      try file.finish()
+      let backupRemark: String? = try file.finish()
       if export.writesLecture { model.recordExportOfParts(to: resolvedPath) }
-      report(result, of: export, to: path)
+      report(result, of: export, to: path, backupRemark)
     } catch {
       model.showFileError((error as? FileError)?.message ?? "\(error)")
     }
@@ -46,8 +46,11 @@ extension EventLoop {
     return ExportJob(model, as: format, name: title, options: options)
   }
 
-  private mutating func report(_ result: RunExporter.Output, of job: ExportJob, to path: String) {
+  private mutating func report(
+    _ result: RunExporter.Output, of job: ExportJob, to path: String, _ backupRemark: String?
+  ) {
     var clauses: [String] = ["exported: \(path), \(result.summary)"]
+    if let backupRemark { clauses.append(backupRemark) }
     if job.writesLecture { clauses.append("pbftscope \(shellQuoted(path)) plays it") }
     if job.writesLecture, let demo = BuiltInScenario(named: defaultExportTitle(of: path)) {
       clauses.append("in its folder, the built-in \(demo.name) now needs the name \(demo.path)")

@@ -6,33 +6,10 @@ internal import Scenarios
 internal import Screens
 internal import Simulation
 
-/// Saves the session, and replaces it with another.
+/// Replaces the session with another.
 extension EventLoop {
   /// Each earlier session keeps its journal open, and macOS allows 256 open files.
   static let maxEarlierSessions: Int = 100
-
-  /// Warns that a file holds one session, if the list of parts holds more.
-  private var remarkOnOtherParts: String {
-    let count: Int = model.partCountBeyondSession
-    return count == 0
-      ? "" : "; it lacks \(pluralised(count, "part")) of the list, which `export NAME.pbft` keeps"
-  }
-
-  mutating func save(_ path: String) {
-    let resolvedPath = SessionFile.absolutePath(of: path)
-    do throws(FileError) {
-      try SessionFile.save(
-        model, on: scenario, to: resolvedPath, mayReplace: overwritableFiles.contains(resolvedPath))
-      overwritableFiles.record(resolvedPath)
-      model.recordSaveOfSession()
-      let stepCount = model.history.stepCount
-      model.showNotice(
-        "saved: \(path), \(pluralised(stepCount, "step")); pbftscope \(shellQuoted(path)) opens it\(remarkOnOtherParts)"
-      )
-    } catch {
-      model.showFileError(error.message)
-    }
-  }
 
   mutating func load(
     _ path: String, toLine line: Int?, by read: SessionReadFunction = readWithoutScreen

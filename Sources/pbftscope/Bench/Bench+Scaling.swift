@@ -7,7 +7,7 @@ extension Bench {
     func file(_ name: String, _ text: String) throws -> String {
       let file: OutputFile = try OutputFile(joinPath(scratch.path, name), isSession: true)
       file.write(text)
-      try file.finish()
+      try file.finishAndReport()
       return file.path
     }
     func run(_ steps: Int, _ settings: String = "n=4") throws -> String {

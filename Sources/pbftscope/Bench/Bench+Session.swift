@@ -52,7 +52,7 @@ extension Bench {
     let model = Model(history: history)
     do throws(FileError) {
       var start = ContinuousClock.now
-      try SessionFile.save(
+      _ = try SessionFile.save(
         model, on: SessionFile.LoadedRun(history).scenario, to: path, mayReplace: false)
       let saveMilliseconds = Self.seconds(since: start) * 1_000
       let fileByteCount = try readText(path).text.utf8.count

@@ -1,3 +1,4 @@
+internal import FileFormats
 internal import Language
 internal import RunExport
 internal import Screens
@@ -28,8 +29,8 @@ struct CourseFolder {
     try makeFolder(path)
     for (name, text) in zip(names, pages + [site.indexPageHTML] + site.redirects.map(\.text)) {
       let file: OutputFile = try OutputFile(joinPath(path, name))
-      file.write(text)
-      try file.finish()
+      file.write(text.withExportHash)
+      try file.finishAndReport()
     }
     return pages.count
   }

@@ -1,3 +1,4 @@
+internal import FileFormats
 internal import Language
 internal import RunExport
 internal import Scenarios
@@ -39,8 +40,9 @@ enum ExportJob: Sendable {
     switch self {
     case .run(var exporter, let format):
       exporter.shouldContinue = { shouldContinue($0.description) }
-      return try exporter.export(as: format)
-    case .lecturePage(let exporter): return try exporter.webPage(shouldContinue: shouldContinue)
+      return Self.addingHash(to: try exporter.export(as: format))
+    case .lecturePage(let exporter):
+      return Self.addingHash(to: try exporter.webPage(shouldContinue: shouldContinue))
     case .lecture(let list, let path):
       let writer = LectureWriter(to: path) { LectureReader.onDisk(adding: $0) }
       let output: LectureWriter.Output = try writer.write(list) {
@@ -54,5 +56,10 @@ enum ExportJob: Sendable {
         text: output.text, summary: pluralised(output.partCount, "part") + notes,
         warning: output.omissions.isEmpty ? nil : output.omissions.joined(separator: "; "))
     }
+  }
+
+  private static func addingHash(to output: RunExporter.Output) -> RunExporter.Output {
+    RunExporter.Output(
+      text: output.text.withExportHash, summary: output.summary, warning: output.warning)
   }
 }

@@ -81,6 +81,11 @@ func folder(of path: String) -> String {
   return slash == path.startIndex ? "/" : String(path[..<slash])
 }
 
+/// Returns a path without the working directory, if it begins with that.
+func relativePath(of path: String) -> String {
+  String(path.trimmingPrefix(SessionFile.absolutePath(of: ".") + "/"))
+}
+
 /// Returns the path, quoted for a shell if necessary.
 func shellQuoted(_ path: String) -> String { path.quotedForShell }
 

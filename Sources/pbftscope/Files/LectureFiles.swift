@@ -15,7 +15,7 @@ extension LectureReader {
         if let newFile, newFile.source == .file(path: SessionFile.absolutePath(of: path)) {
           return newFile
         }
-        guard isRegularFile(path) else { continue }
+        guard sizeOfRegularFile(path) != nil else { continue }
         do throws(FileError) {
           return File(at: relativePath(of: path), text: try readText(path).text)
         } catch { throw LectureError(error.message) }
@@ -49,15 +49,6 @@ extension LectureReader {
     return LectureError(
       "there is no lesson \(quoted(name)), and no such file beside the lecture; `pbftscope demos` lists the lessons"
     )
-  }
-
-  private static func isRegularFile(_ path: String) -> Bool {
-    var status: stat = stat()
-    return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
-  }
-
-  private static func relativePath(of path: String) -> String {
-    String(path.trimmingPrefix(SessionFile.absolutePath(of: ".") + "/"))
   }
 }
 

@@ -9,7 +9,7 @@ extension OutputFile {
   /// session.
   convenience init(exportingTo path: String, sparing inputs: [String]) throws(FileError) {
     try self.init(path, sparing: inputs)
-    guard replacedFileDescription != nil, Self.looksLikeScenario(path) else { return }
+    guard replacesContent, Self.looksLikeScenario(path) else { return }
     throw FileError("\(path): this is a scenario or a session; choose another name")
   }
 

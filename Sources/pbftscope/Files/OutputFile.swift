@@ -3,16 +3,16 @@ internal import Platform
 /// An output file that is written atomically where possible.
 ///
 /// The data goes to a temporary file, which replaces the destination when complete, so the old file
-/// survives if the program ends early. Symbolic links are followed. Pipes and devices are written
+/// survives if the program ends early. An old file with anything of the user's is kept as
+/// `NAME.~N~`. Symbolic links are followed. Pipes and devices are written
 /// directly, as are files that the shell has already opened for the program.
 ///
 /// This class refuses to overwrite a file that the caller lists as an input, or the autosave file
 /// of a running pbftscope. Autosaving itself does not use this class.
 final class OutputFile {
   let path: String
-  /// A short description of the file being overwritten, such as `a trace`; nil if no content is
-  /// overwritten.
-  let replacedFileDescription: String?
+  /// Whether a regular file that is not empty will be replaced.
+  private(set) var replacesContent: Bool = false
   private var writer: BufferedWriter
   /// The rename that `finish()` still has to perform, from the temporary path to the destination;
   /// nil if there is none.
@@ -33,7 +33,6 @@ final class OutputFile {
     let hasScenarioExtension = Self.linkTarget(of: path).lowercased().hasSuffix(".pbft")
     guard Self.readStatus(of: path, into: &existingStatus) else {
       guard isSession || !hasScenarioExtension else { throw Self.reservedExtensionError(path) }
-      replacedFileDescription = nil
       var destinationStatus = stat()
       isNewFile = lstat(Self.linkTarget(of: path), &destinationStatus) != 0
       (writer, pendingRename) = try Self.createTemporary(path, nil)
@@ -44,7 +43,6 @@ final class OutputFile {
     case S_IFREG: break
     case S_IFDIR: throw FileError("\(path): this is a folder; expected the name of a file")
     default:
-      replacedFileDescription = nil
       let descriptor = open(path, O_WRONLY | O_CLOEXEC | O_NOCTTY)
       guard descriptor >= 0 else { throw Self.cannotWriteError(path) }
       writer = BufferedWriter(descriptor)
@@ -63,15 +61,12 @@ final class OutputFile {
       throw Self.reservedExtensionError(path)
     }
     if let openDescriptor = Self.existingDescriptor(for: existingStatus) {
-      replacedFileDescription = nil
       writer = BufferedWriter(openDescriptor)
       return
     }
     guard access(path, W_OK) == 0 else { throw Self.cannotWriteError(path) }
-    replacedFileDescription =
-      existingStatus.st_size == 0
-      ? nil : FileKind(at: path)?.name ?? "\(existingStatus.st_size) bytes"
     (writer, pendingRename) = try Self.createTemporary(path, existingStatus)
+    replacesContent = existingStatus.st_size > 0
   }
 
   /// Asks the descriptor itself for a path such as `/dev/stdout`, which only Linux links to the open file.
@@ -109,31 +104,41 @@ final class OutputFile {
   func write(bytes: [UInt8]) { writer.write(bytes: bytes) }
 
   /// Flushes the buffer and renames the temporary file, if there is one, to its final path.
-  func finish() throws(FileError) {
+  ///
+  /// Returns a clause that says where the old file now is; nil if none had to be kept. Pass false for
+  /// `keepsOldFile` only if the new file has all that the old one had.
+  func finish(keepsOldFile: Bool = true) throws(FileError) -> String? {
     writer.flush()
     if let problem = writer.writeError {
       throw FileError("\(path): the output is incomplete: \(problem)")
     }
-    guard let pendingRename else { return }
+    guard let (temporaryPath, destination) = pendingRename else { return nil }
     // Sync before renaming, or a power cut could leave an empty file under the final name.
     guard JournalFile.sync(writer.descriptor) else { throw Self.cannotWriteError(path) }
-    self.pendingRename = nil
+    pendingRename = nil
     defer { PartialFileCleanup.cancelDeletion() }
-    var destinationStatus = stat()
-    let isNameTaken = isNewFile && lstat(pendingRename.to, &destinationStatus) == 0
-    guard !isNameTaken, rename(pendingRename.from, pendingRename.to) == 0 else {
-      let reason = isNameTaken ? "another file now has this name" : lastSystemError
-      throw FileError("\(path): \(reason); the output is in \(pendingRename.from)")
+    func failure(_ reason: String) -> FileError {
+      FileError("\(path): \(reason); the output is in \(temporaryPath)")
     }
-    JournalFile.syncFolder(folder(of: pendingRename.to))
+    var destinationStatus = stat()
+    if isNewFile, lstat(destination, &destinationStatus) == 0 {
+      throw failure("another file now has this name")
+    }
+    let needsBackup: Bool = keepsOldFile && Backup.isNeeded(of: destination, before: temporaryPath)
+    return try PartialFileCleanup.withSignalsBlocked { () throws(FileError) -> String? in
+      let backup: String? = needsBackup ? Backup.moveAside(destination) : nil
+      guard backup != nil || !needsBackup else {
+        throw failure("the old file cannot be moved aside: \(lastSystemError)")
+      }
+      guard rename(temporaryPath, destination) == 0 else { throw failure(lastSystemError) }
+      JournalFile.syncFolder(folder(of: destination))
+      return backup.map { "the old file is now \(relativePath(of: $0))" }
+    }
   }
 
-  /// Finishes the file, and reports on stderr if it replaced a non-empty file.
+  /// Finishes the file, and says on stderr where the old file now is.
   func finishAndReport() throws(FileError) {
-    try finish()
-    if let replacedFileDescription {
-      StandardStreams.writeMessage("pbftscope: \(path) replaced \(replacedFileDescription)")
-    }
+    if let remark = try finish() { StandardStreams.writeMessage("pbftscope: \(path): \(remark)") }
   }
 
   /// Creates a temporary file in the destination's folder, and tries to give it the owner and mode
@@ -210,7 +215,7 @@ extension OutputFile {
         for (name, (_, text)) in zip(names, texts) {
           let file = try OutputFile("\(folder)/\(name)")
           file.write(text)
-          try file.finish()
+          try file.finishAndReport()
         }
         return names
       } catch {
@@ -235,12 +240,5 @@ extension OutputFile {
       guard errorCode == EEXIST else { throw cannotWriteError(names[createdNames.count]) }
       nameSuffix += 1
     }
-  }
-
-  /// Creates an empty file; returns false if the path exists or cannot be created.
-  private static func createEmptyFile(_ path: String) -> Bool {
-    let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
-    if descriptor >= 0 { close(descriptor) }
-    return descriptor >= 0
   }
 }

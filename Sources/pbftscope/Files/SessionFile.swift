@@ -163,9 +163,11 @@ extension SessionFile {
   }
 
   /// Saves a session; an existing file is overwritten only if `mayReplace` is true.
+  ///
+  /// Returns a clause that says where the old file now is, if it was kept.
   static func save(
     _ model: Model, on scenario: Scenario, to path: String, mayReplace: Bool
-  ) throws(FileError) {
+  ) throws(FileError) -> String? {
     var status = stat()
     if stat(path, &status) == 0 {
       guard status.st_mode & S_IFMT == S_IFREG else {
@@ -180,6 +182,6 @@ extension SessionFile {
     }
     let file = try OutputFile(path, isSession: true)
     file.write(text(of: model, on: scenario))
-    try file.finish()
+    return try file.finish()
   }
 }

@@ -7,10 +7,8 @@ struct JournalText {
   private let bytes: [UInt8]
 
   init?(at path: String) {
-    var status: stat = stat()
-    guard stat(path, &status) == 0,
-      let bytes = readBytes(
-        of: path, from: 0, count: min(Int(status.st_size), TextLimits.maxFileSize))
+    guard let size = sizeOfRegularFile(path),
+      let bytes = readBytes(of: path, from: 0, count: min(size, TextLimits.maxFileSize))
     else { return nil }
     self.bytes = bytes + [0]
   }

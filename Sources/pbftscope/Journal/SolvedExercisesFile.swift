@@ -7,8 +7,10 @@ internal import Screens
 /// It is named `solved`, and is in the same folder as the autosave files.
 struct SolvedExercisesFile {
   private let path: String
-  /// The solved exercises that were last read from the file or passed to `save`.
-  private var storedExercises: SolvedExercises
+  /// The solved exercises that the file had when it was last read or written.
+  private(set) var solvedExercises: SolvedExercises = SolvedExercises()
+  /// The list that could not be saved, so that the error is not repeated.
+  private var unsavedExercises: SolvedExercises?
   /// An error message if the file has an unknown format or version; otherwise nil.
   ///
   /// Such a file is never overwritten.
@@ -21,7 +23,6 @@ struct SolvedExercisesFile {
   /// Reads the file; the list is empty if the file is missing or cannot be opened.
   init(in folder: StateFolder) {
     path = "\(folder.path)/solved"
-    storedExercises = SolvedExercises()
     guard let bytes = readBytes(of: path, from: 0, count: Self.maxBytes) else { return }
     let lines: [String] = TextLines((try? DecodedText(bytes).text) ?? "").filter { !$0.isEmpty }
     let headerWords = lines.first?.split(separator: " ") ?? []
@@ -40,27 +41,40 @@ struct SolvedExercisesFile {
       let words = line.split(separator: " ")
       // Skip a damaged line, and keep the other entries.
       if words.count == 2, let commandCount = Int(words[1]), commandCount >= 0 {
-        storedExercises.recordSolution(String(words[0]), commands: commandCount)
+        solvedExercises.recordSolution(String(words[0]), commands: commandCount)
       }
     }
   }
 
-  var solvedExercises: SolvedExercises { storedExercises }
-
-  /// Saves the solved exercises if they have changed, and returns an error message on failure.
-  mutating func save(_ solved: SolvedExercises, in folder: StateFolder) -> String? {
-    guard solved != storedExercises else { return nil }
-    storedExercises = solved
-    if let readError { return "your solved exercises are not saved: \(readError)" }
-    let lines = solved.fewestCommands.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
+  /// Adds the changes in `solved` to the file, and what other instances have written to `solved`.
+  ///
+  /// Returns an error message on failure.
+  mutating func merge(_ solved: inout SolvedExercises, in folder: StateFolder) -> String? {
+    guard solved != solvedExercises, solved != unsavedExercises else { return nil }
     do throws(FileError) {
       try folder.create()
-      let file = try OutputFile(path)
-      file.write((["solved \(Self.formatVersion)"] + lines).map { $0 + "\n" }.joined())
-      try file.finish()
+      // The file is replaced, so the lock is on its folder.
+      let lock: Int32 = open(folder.path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+      flock(lock, LOCK_EX)
+      defer { close(lock) }
+      var current: SolvedExercisesFile = SolvedExercisesFile(in: folder)
+      if let readError = current.readError { throw FileError(readError) }
+      current.solvedExercises.applyChanges(from: solvedExercises, to: solved)
+      try current.write()
+      self = current
+      solved = solvedExercises
       return nil
     } catch {
+      unsavedExercises = solved
       return "your solved exercises are not saved: \(error.message)"
     }
+  }
+
+  private func write() throws(FileError) {
+    let lines: [String] = solvedExercises.fewestCommands.sorted { $0.key < $1.key }
+      .map { "\($0.key) \($0.value)" }
+    let file: OutputFile = try OutputFile(path)
+    file.write((["solved \(Self.formatVersion)"] + lines).map { $0 + "\n" }.joined())
+    _ = try file.finish(keepsOldFile: false)
   }
 }

@@ -242,9 +242,6 @@ extension StateFolder {
   func checkAndRecordFirstRun() -> Bool {
     let markerPath = "\(path)/toured"
     guard access(markerPath, F_OK) != 0, (try? create()) != nil else { return false }
-    let file = open(markerPath, O_WRONLY | O_CREAT | O_EXCL, 0o600)
-    guard file >= 0 else { return false }
-    close(file)
-    return true
+    return createEmptyFile(markerPath)
   }
 }

@@ -44,7 +44,7 @@ struct DemosCommand: ParsableCommand {
       try makeFolder(folder(of: path))
       let file = try OutputFile(path, isSession: true)
       file.write(scenario.text)
-      try file.finish()
+      try file.finishAndReport()
     }
     var output = LineWriter()
     let existingCount = BuiltInScenario.all.count - missingDemos.count
