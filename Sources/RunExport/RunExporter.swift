@@ -39,7 +39,7 @@ package struct RunExporter: Sendable {
   ///
   /// The export takes the lesson's title, or `name` if there is no title.
   package init(_ history: History, lesson: Lesson?, name: String, options: ExportOptions) {
-    model = Model(history: history, lesson: lesson)
+    model = Model(history: history, lesson: lesson?.withoutShownHints)
     ownTitle = lesson?.scenario.title.flatMap { $0.allSatisfy(\.isWhitespace) ? nil : $0 }
     title = ownTitle ?? name
     self.options = options

@@ -27,7 +27,7 @@ function showLesson() {
   box.classList.toggle("passed", isPassed);
   const isAnswerNext = isQuestionOpen() && data.stops[frames[nextStop()].stop]?.revealsAnswer;
   byId("next-stop").textContent = isAnswerNext ? "Show answer" : "Next stop";
-  // Rebuilding the same stop would close its hints, and make a screen reader repeat it.
+  // Rebuilding the same stop would close its solution, and make a screen reader repeat it.
   const key = `${number} ${isQuestionOpen() && isPassed}`;
   if (box.dataset.key === key) return;
   box.dataset.key = key;
@@ -81,7 +81,7 @@ function answer(stop, place) {
   return paragraphs;
 }
 
-function task({ goals, hints, solution }) {
+function task({ goals, solution }) {
   const list = (items) => element("ul", "", ...items.map((item) => element("li", "", ...item)));
   const folded = (label, items) =>
     items.length ? [element("details", "", element("summary", "", label), list(items))] : [];
@@ -89,7 +89,6 @@ function task({ goals, hints, solution }) {
   return [
     list(goals.map((goal) => prose(`Goal: ${goal}`))),
     element("p", "quiet", "This page replays a fixed run, so think about how you would do it."),
-    ...folded("Hints", hints.map(prose)),
     ...folded("Solution", commands),
   ];
 }

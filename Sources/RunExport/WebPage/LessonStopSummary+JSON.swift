@@ -33,10 +33,7 @@ extension LessonStopSummary {
   private static func json(_ assignment: Assignment) -> JSON {
     .object([
       ("goals", jsonArray(assignment.goals.map { $0.text ?? $0.condition.text })),
-      // The hints for free play name keys, which a web page does not have.
-      ("hints", jsonArray(assignment.isGraded ? assignment.hints : [])),
-      // Students must not see the solution of a graded assignment before they have solved it, so
-      // leave the solution out.
+      // Students must not see the solution of a graded assignment, and its last hint often gives that.
       ("solution", jsonArray(assignment.isGraded ? [] : assignment.solution.map(\.text))),
     ])
   }

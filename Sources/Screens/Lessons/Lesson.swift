@@ -120,6 +120,13 @@ package struct Lesson: Sendable {
   /// The number of hints shown for the current assignment.
   var shownHintCount = 0
 
+  /// The lesson for an export, which must not give a solution away.
+  package var withoutShownHints: Lesson {
+    var copy: Lesson = self
+    copy.shownHintCount = 0
+    return copy
+  }
+
   /// The hint that the user has last asked for in the current assignment, with its number.
   var latestHint: String? {
     let hints = assignmentProgress?.attempt.assignment.hints ?? []
