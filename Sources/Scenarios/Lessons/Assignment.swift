@@ -96,6 +96,26 @@ package struct Assignment: Hashable, Sendable {
       ? "rules cannot be changed here"
       : "\(commandKeyword) is not allowed here; you may use \(allowedCommands.joined(separator: ", "))"
   }
+
+  /// Also forbids a graded task to forge a sequence number that is too high to simulate.
+  ///
+  /// A view change fills every unused sequence number below the forged one, which could exhaust
+  /// memory. No limit is needed if the replicas enforce watermarks and the student cannot disable
+  /// that check.
+  package func rejectionReason(for command: Command, in world: World) -> String? {
+    if let reason = rejectionReason(for: command) { return reason }
+    guard isGraded, let forgedSequence = command.highestForgedSequence else { return nil }
+    let areWatermarksEnforced: Bool =
+      world.settings.protocol.hasCheckpoints && !allowedCommands.contains("rule")
+      && !world.rulesOff.contains(.withinWatermarks) && !world.rulesOff.contains(.garbageCollection)
+    let lastExecuted: Int =
+      world.members.replicas.map { world.lastExecuted(of: $0).number }.max() ?? 0
+    let maxAllowedSequence: Int = lastExecuted + Self.maxSequenceGap
+    return areWatermarksEnforced || forgedSequence.number <= maxAllowedSequence
+      ? nil : "this sequence number is too high to simulate; use at most \(maxAllowedSequence)"
+  }
+
+  private static let maxSequenceGap: Int = 250
 }
 
 extension Command {

@@ -20,9 +20,14 @@ package struct Attempt: Sendable {
   /// first held; nil if it has not held yet.
   package private(set) var feedbackTriggerSteps: [Int?]
   package private(set) var commandCount: CommandCount
-  /// The first violation of the assignment's restrictions, after which no further goal can be
-  /// reached.
+  /// The first violation of the assignment's restrictions; neither its step nor a later one counts.
   package private(set) var restrictionViolation: RestrictionViolation?
+  /// A step after which the student's commands may add points, but must not lose any.
+  private var fallbackStep: Int?
+  /// The step after which commands were left out of the score, because they lose points.
+  package private(set) var lastCountedStep: Int?
+  /// Whether the goals already have their final outcomes, which is the case after a violation.
+  private var isConcluded: Bool = false
   /// Whether the student has reached all the goals, which makes the score final.
   ///
   /// Goals that must hold throughout the run are ignored here. The value stays false if the
@@ -33,12 +38,17 @@ package struct Attempt: Sendable {
   /// The last step of the history that has been evaluated.
   private var lastEvaluatedStep: Int
 
-  /// A breach of the assignment's restrictions: a forbidden command, too many commands or too many
-  /// faulty replicas.
+  /// A breach of the assignment's restrictions: a forbidden command, too many commands, too many
+  /// faulty replicas or too many steps.
   package struct RestrictionViolation: Hashable, Sendable {
     package let step: Int
+    /// Nil if an event has exceeded the limit.
+    package let command: Command?
     package let text: String
   }
+
+  /// The maximum number of steps of a graded attempt; a longer run is treated as endless.
+  package static let maxSteps: Int = 20_000
 
   /// The student's commands that count towards the command limit.
   package var commands: [Command] { commandCount.commands }
@@ -58,12 +68,16 @@ package struct Attempt: Sendable {
   /// Evaluates the steps taken since the last call.
   ///
   /// After a rewind or a change of branch, the whole attempt is evaluated again. Nothing is
-  /// evaluated if the user has gone back to a step earlier than `startStep`.
+  /// evaluated if the user has gone back to a step earlier than `startStep`. After a violation, a
+  /// graded attempt has the goals of its `Score`.
   package mutating func updateProgress(from history: History) {
     let lastUnchangedStep = cursor.markAllStepsProcessed(in: history)
     guard history.step != lastEvaluatedStep || lastUnchangedStep < lastEvaluatedStep else { return }
     guard lastUnchangedStep >= startStep, history.step >= startStep else { return }
-    if lastUnchangedStep < lastEvaluatedStep || history.step < lastEvaluatedStep {
+    if let violation = restrictionViolation, violation.step <= min(lastUnchangedStep, history.step)
+    {
+      lastEvaluatedStep = history.step
+    } else if lastUnchangedStep < lastEvaluatedStep || history.step < lastEvaluatedStep {
       // The history has switched to another branch or gone back on this one, so start again.
       var historyAtStart = history
       historyAtStart.seek(startStep)
@@ -74,6 +88,13 @@ package struct Attempt: Sendable {
     } else {
       evaluateSteps(upTo: history)
     }
+    guard assignment.isGraded, restrictionViolation != nil, !isConcluded else { return }
+    var concluded: Attempt = Score(of: self, in: history).attempt
+    // The remarks are about the run on the screen.
+    concluded.feedbackTriggerSteps = feedbackTriggerSteps
+    concluded.cursor = cursor
+    concluded.lastEvaluatedStep = history.step
+    self = concluded
   }
 
   /// Evaluates the latest step, if it is new.
@@ -90,7 +111,7 @@ package struct Attempt: Sendable {
     if history.step > lastEvaluatedStep + 1 {
       var rewoundHistory = history
       rewoundHistory.seek(lastEvaluatedStep)
-      while rewoundHistory.step + 1 < history.step {
+      while rewoundHistory.step + 1 < history.step, restrictionViolation == nil {
         rewoundHistory.seek(rewoundHistory.step + 1)
         evaluateCurrentStep(of: rewoundHistory)
       }
@@ -100,25 +121,45 @@ package struct Attempt: Sendable {
   }
 
   private mutating func evaluateCurrentStep(of history: History) {
+    guard restrictionViolation == nil else { return }
     let world = history.world
     let action = history.recordedAction(after: history.step - 1)
     if case .command(let command)? = action, command.countsTowardsCommandLimit {
-      lastCommandTime = world.now
-      let breach = commandCount.add(
+      var count: CommandCount = commandCount
+      if let breach = count.add(
         command, events: { history.traceEvents(of: history.step) }, in: world)
-      record(breach, at: world.step)
+      {
+        return record(breach, by: command, at: world.step)
+      }
+      if fallbackStep == nil, mustKeepScore { fallbackStep = world.step - 1 }
+      commandCount = count
+      lastCommandTime = world.now
     }
     // Check the limit on faulty replicas after every step, not just after the student's commands. A
     // reconfiguration can exceed the limit by adding an already faulty replica to the cluster.
-    if world.settings.isReconfigurable, !commands.isEmpty {
-      record(commandCount.breachOfFaultLimit(in: world), at: world.step)
+    if world.settings.isReconfigurable, !commands.isEmpty,
+      let breach = commandCount.breachOfFaultLimit(in: world)
+    {
+      return record(breach, by: nil, at: world.step)
+    }
+    if world.step > lastAllowedStep, !hasReachedGoals {
+      return record(.steps(limit: Self.maxSteps), by: nil, at: world.step)
     }
     evaluateConditions(in: world)
   }
 
-  private mutating func record(_ breach: CommandCount.Breach?, at step: Int) {
-    guard let breach, restrictionViolation == nil else { return }
-    restrictionViolation = RestrictionViolation(step: step, text: breach.text)
+  private var lastAllowedStep: Int { assignment.isGraded ? startStep + Self.maxSteps : .max }
+
+  /// Whether a further command may only improve the score.
+  ///
+  /// That is so once the task is solved, and if the command is allowed only because some drops are free.
+  private var mustKeepScore: Bool {
+    isSolved && !commands.isEmpty
+      || commands.count + commandCount.freeDropCount == assignment.maxCommands
+  }
+
+  private mutating func record(_ breach: CommandCount.Breach, by command: Command?, at step: Int) {
+    restrictionViolation = RestrictionViolation(step: step, command: command, text: breach.text)
   }
 
   private mutating func evaluateConditions(in world: World) {
@@ -131,7 +172,7 @@ package struct Attempt: Sendable {
     for (index, goal) in assignment.goals.enumerated() where goalOutcomeSteps[index] == nil {
       if goal.mustHoldThroughout {
         if !world.holds(goal.condition) { goalOutcomeSteps[index] = world.step }
-      } else if restrictionViolation == nil, !isPastTimeLimit, world.holds(goal.condition) {
+      } else if !isPastTimeLimit, world.holds(goal.condition) {
         goalOutcomeSteps[index] = world.step
       }
     }
@@ -149,7 +190,7 @@ extension Attempt {
     // A student could satisfy a goal that must hold throughout just by staying idle. So if the
     // assignment also has goals to reach, require at least one of those as well.
     let goalsToReach = assignment.goals.indices.filter { !assignment.goals[$0].mustHoldThroughout }
-    return goalOutcomeSteps[index] == nil && (restrictionViolation == nil || hasReachedGoals)
+    return goalOutcomeSteps[index] == nil
       && (goalsToReach.isEmpty || goalsToReach.contains { goalOutcomeSteps[$0] != nil })
   }
 
@@ -173,22 +214,46 @@ extension Attempt {
     !assignment.goals.isEmpty && assignment.goals.indices.allSatisfy(isGoalMet)
   }
 
-  /// Runs the simulation until the score is final or no events remain.
+  package var points: Int {
+    assignment.goals.indices.filter(isGoalMet).reduce(0) { $0 + assignment.goals[$1].points }
+  }
+
+  /// Gives the goals their final outcomes, and moves the history to the step at which they are known.
   ///
-  /// The run also stops after the assignment's time limit or after `maxSteps` steps. Call this only
-  /// after evaluating the history up to its current step.
-  package mutating func runUntilScoreIsFinal(in history: inout History, atMost maxSteps: Int = .max)
-  {
+  /// The attempt must have been evaluated up to the history's current step.
+  mutating func conclude(in history: inout History) {
+    guard !isConcluded else { return }
+    let violation: RestrictionViolation? = restrictionViolation.take()
+    if let violation {
+      history.seek(violation.step - 1)
+      lastEvaluatedStep = history.step
+    }
+    runUntilScoreIsFinal(in: &history)
+    if !isSolved, let fallbackStep {
+      var shorterHistory: History = history
+      shorterHistory.seek(startStep)
+      var shorter = Attempt(assignment, from: shorterHistory)
+      shorterHistory.seek(fallbackStep)
+      shorter.evaluateSteps(upTo: shorterHistory)
+      shorter.runUntilScoreIsFinal(in: &shorterHistory)
+      if shorter.points > points {
+        self = shorter
+        history = shorterHistory
+        lastCountedStep = fallbackStep
+      }
+    }
+    restrictionViolation = violation ?? restrictionViolation
+    isConcluded = true
+  }
+
+  /// Runs the simulation without further commands, until the goals are reached or time or steps run out.
+  private mutating func runUntilScoreIsFinal(in history: inout History) {
     let deadline = history.world.now + assignment.timeLimit
-    let lastStep = history.step + Swift.min(maxSteps, 1 << 40)
-    while !isScoreFinal, history.step < lastStep, let due = history.world.nextEvent?.due,
-      due <= deadline
+    while restrictionViolation == nil, !hasReachedGoals, history.step < lastAllowedStep,
+      let due = history.world.nextEvent?.due, due <= deadline
     {
       guard (try? history.perform(.step)) != nil else { return }
       evaluateLatestStep(of: history)
     }
   }
-
-  /// Whether running the simulation further can no longer change the score.
-  private var isScoreFinal: Bool { restrictionViolation != nil || hasReachedGoals }
 }

@@ -12,6 +12,7 @@ package struct CommandCount: Sendable {
     case forbidden(reason: String)
     case commands(count: Int, limit: Int)
     case faults(count: Int, limit: Int)
+    case steps(limit: Int)
 
     /// What has happened.
     package var text: String { text(isPrediction: false) }
@@ -27,6 +28,7 @@ package struct CommandCount: Sendable {
       case .faults(let count, let limit):
         let verb = isPrediction ? "would be" : count == 1 ? "is" : "are"
         return "\(pluralised(count, "replica")) \(verb) faulty, but the limit is \(limit)"
+      case .steps(let limit): return "the run exceeds the limit of \(limit) steps"
       }
     }
   }
@@ -48,7 +50,9 @@ package struct CommandCount: Sendable {
       commands.append(command)
       latestCuts = command.cutLinks.map { latestCuts + [$0] } ?? []
     }
-    if let reason = assignment.rejectionReason(for: command) { return .forbidden(reason: reason) }
+    if let reason = assignment.rejectionReason(for: command, in: world) {
+      return .forbidden(reason: reason)
+    }
     if let limit = assignment.maxCommands, commands.count > limit {
       return .commands(count: commands.count, limit: limit)
     }
@@ -66,7 +70,9 @@ package struct CommandCount: Sendable {
     var world = world
     for command in commands {
       // A forbidden command need not be tried, and some take long to plan.
-      if let reason = assignment.rejectionReason(for: command) { return .forbidden(reason: reason) }
+      if let reason = assignment.rejectionReason(for: command, in: world) {
+        return .forbidden(reason: reason)
+      }
       guard let events = try? world.perform(command) else { return nil }
       guard command.countsTowardsCommandLimit else { continue }
       if let breach = count.add(command, events: { events }, in: world) { return breach }

@@ -8,11 +8,12 @@ internal import Simulation
 /// Steps are counted from the text alone: `step 5` is five steps, and a command such as `crash R0`
 /// is one. The time to build the tree therefore depends on the file's length, not on the cluster or
 /// the simulator's version.
-struct SessionTree {
+struct SessionTree: Sendable {
   private struct Branch {
     let parent: Int?
     let forkStep: Int
     var name: String?
+    var isForgotten: Bool = false
     var recordedActions: [SubmittedSession.StudentMove] = []
 
     var endStep: Int { recordedActions.last?.endStep ?? forkStep }
@@ -21,7 +22,7 @@ struct SessionTree {
   /// The current branch and step, which change as the session file is read.
   private(set) var position: Moment = Moment(branch: 0, step: 0)
   /// The branch and step of each lesson stop (a point where the lesson waits for the student),
-  /// keyed by stop number.
+  /// keyed by stop number; a restart of the lesson leaves them, because its earlier branches stay.
   private(set) var lessonStopPositions: [Int: Moment] = [:]
   private var branches: [Branch] = [Branch(parent: nil, forkStep: 0, name: "main")]
   private var indicesByName: [String: Int] = ["main": 0]
@@ -35,7 +36,6 @@ struct SessionTree {
     case .command(let command):
       append(.command(command.decodedFromSession(clients: clientCount)), line: line)
     case .skipped(let command): append(.skipped(command), line: line)
-    case .reachedLessonStop(0): lessonStopPositions = [:]
     case .reachedLessonStop(let stopNumber): lessonStopPositions[stopNumber] = position
     case .stateHash, .eventHash, .checksum, .header, .question, .screen, .partList: break
     case .historyCommand(let command):
@@ -64,10 +64,12 @@ struct SessionTree {
       }
       return go(to: step ?? branches[branch].endStep, of: branch)
     case .name(let name):
-      if let oldName = branches[position.branch].name { indicesByName[oldName] = nil }
-      branches[position.branch].name = name.lowercased()
+      if let oldName = branches[position.branch].name { indicesByName[oldName.lowercased()] = nil }
+      branches[position.branch].name = name
       indicesByName[name.lowercased()] = position.branch
-    case .note, .breakAt, .breakOff, .watch, .watchOff, .forget: break
+    case .forget(let name):
+      if let index = indicesByName[name.lowercased()] { branches[index].isForgotten = true }
+    case .note, .breakAt, .breakOff, .watch, .watchOff: break
     case .backFor, .backUntil, .next, .previous, .goToTime: return false
     }
     return true
@@ -91,16 +93,28 @@ struct SessionTree {
       SubmittedSession.StudentMove(line: line, action: action, endStep: position.step))
   }
 
-  /// Returns what the student did between `start` and the end of the current timeline branch.
+  /// The branches that the student has kept: the current one, and then the others from the newest on.
+  var keptBranches: [Int] {
+    var isKept: [Bool] = []
+    for branch in branches {
+      isKept.append(!branch.isForgotten && branch.parent.map { isKept[$0] } ?? true)
+    }
+    return [position.branch]
+      + branches.indices.reversed().filter { isKept[$0] && $0 != position.branch }
+  }
+
+  func name(of branch: Int) -> String { branches[branch].name ?? "number \(branch + 1)" }
+
+  /// Returns what the student did between `start` and the end of a timeline branch.
   ///
   /// Returns nil if `start` is not in that branch's history.
-  func recordedActions(after start: Moment) -> [SubmittedSession.StudentMove]? {
-    guard start.step <= branches[position.branch].endStep,
+  func recordedActions(on branch: Int, after start: Moment) -> [SubmittedSession.StudentMove]? {
+    guard start.step <= branches[branch].endStep,
       originatingBranch(of: start)
-        == originatingBranch(of: Moment(branch: position.branch, step: start.step))
+        == originatingBranch(of: Moment(branch: branch, step: start.step))
     else { return nil }
     var actionsPerBranch: [[SubmittedSession.StudentMove]] = []
-    var (nextBranch, lastStep): (Int?, Int) = (position.branch, .max)
+    var (nextBranch, lastStep): (Int?, Int) = (branch, .max)
     while let index = nextBranch {
       actionsPerBranch.append(
         branches[index].recordedActions.compactMap { $0.trimmed(after: start.step, upTo: lastStep) }

@@ -13,7 +13,7 @@ package struct SubmittedSession: Sendable {
     /// Returns the part of this move that lies in a range of steps, or nil if no part does.
     ///
     /// The range excludes `startStep` and includes `lastStep`.
-    package func trimmed(after startStep: Int, upTo lastStep: Int) -> StudentMove? {
+    func trimmed(after startStep: Int, upTo lastStep: Int) -> StudentMove? {
       guard case .steps(let count) = action else {
         return startStep < endStep && endStep <= lastStep ? self : nil
       }
@@ -24,18 +24,21 @@ package struct SubmittedSession: Sendable {
     }
   }
 
+  /// A branch of the session, from the start of the task on.
+  package struct Branch: Sendable {
+    /// A phrase such as `main`, or `main up to step 80`.
+    package let name: String
+    package let moves: [StudentMove]
+  }
+
   /// The submitted copy of the scenario, which is never run because the student may have edited it.
   package let scenario: Scenario
-  /// The student's actions since the task began.
-  ///
-  /// They cover the whole history branch that was current when the session was saved, including any
-  /// actions after `savedStep`.
-  package private(set) var studentMoves: [StudentMove] = []
-  /// The step at which the session was saved, which may be before the end of its branch.
-  package private(set) var savedStep: Int = 0
+  private var tree: SessionTree
+  /// The branch and step at which the student's task began; nil if it never did.
+  private var taskStart: Moment?
   /// What is wrong with the submission, if anything.
   ///
-  /// Either a line could not be read, or the saved timeline does not include the start of the task.
+  /// Either a line could not be read, or the session does not include the start of the task.
   package private(set) var problem: LanguageError?
 
   /// The maximum size in bytes of the scenario text that precedes the `session` line.
@@ -56,7 +59,7 @@ package struct SubmittedSession: Sendable {
     }
     scenario = try Scenario(parsing: scenarioText)
     guard let sessionHeader = scenario.session?.header else { return nil }
-    var tree: SessionTree = SessionTree(clientCount: configuration.clientCount)
+    tree = SessionTree(clientCount: configuration.clientCount)
     let vocabulary: Vocabulary = Vocabulary(configuration)
     do throws(LanguageError) {
       while let line = lines.next() {
@@ -74,14 +77,32 @@ package struct SubmittedSession: Sendable {
         try tree.apply(entry, line: lines.lineNumber)
       }
     } catch { problem = error }
-    savedStep = tree.position.step
-    if let moves = taskStart(in: tree).flatMap(tree.recordedActions(after:)) {
-      self.studentMoves = moves
-    } else if problem == nil {
+    taskStart = findTaskStart()
+    if taskStart == nil, problem == nil {
       problem = LanguageError(
         line: headerLineNumber, column: 1,
-        problem: "the session was saved on a branch where the task has not started; "
+        problem: "in this session, the task has not started; "
           + "start the exercise with Space (Enter in plain mode), solve it, and save again")
+    }
+  }
+
+  /// The branches that could be the student's solution; those without the task's start have no moves.
+  ///
+  /// The one on the screen comes first. If the student had gone back on it, its beginning up to that
+  /// step follows as a branch of its own.
+  package var branches: some Sequence<Branch> {
+    tree.keptBranches.lazy.flatMap { index -> [Branch] in
+      let moves: [StudentMove] =
+        taskStart.flatMap { tree.recordedActions(on: index, after: $0) } ?? []
+      let whole = Branch(name: tree.name(of: index), moves: moves)
+      let savedStep: Int = tree.position.step
+      guard index == tree.position.branch, savedStep < moves.last?.endStep ?? 0 else {
+        return [whole]
+      }
+      let beginning = Branch(
+        name: "\(whole.name) up to step \(savedStep)",
+        moves: moves.compactMap { $0.trimmed(after: 0, upTo: savedStep) })
+      return [whole, beginning]
     }
   }
 
@@ -101,8 +122,7 @@ package struct SubmittedSession: Sendable {
 
   private static func isDigit(_ byte: UInt8) -> Bool { (0x30...0x39).contains(byte) }
 
-  /// Returns the branch and step at which the student's task began; nil if it never did.
-  private func taskStart(in tree: SessionTree) -> Moment? {
+  private func findTaskStart() -> Moment? {
     guard let taskLineIndex = scenario.exercise?.line,
       let lessonStopIndex = scenario.lessonStopLineIndices.firstIndex(of: taskLineIndex)
     else {

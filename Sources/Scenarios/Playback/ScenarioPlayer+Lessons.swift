@@ -92,7 +92,7 @@ extension ScenarioPlayer {
       }
     }
     attempt.updateProgress(from: historyCopy)
-    attempt.runUntilScoreIsFinal(in: &historyCopy)
+    attempt.conclude(in: &historyCopy)
     if let brokenTaskRule = attempt.restrictionViolation {
       return recordOutcome(
         index, "the solution breaks the rules of the task: \(brokenTaskRule.text)")

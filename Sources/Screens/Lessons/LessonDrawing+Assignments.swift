@@ -75,16 +75,14 @@ extension LessonDrawing {
   /// The text says that the assignment is solved, that the user broke one of its rules, or why the
   /// simulation is stuck. In other cases the text is empty.
   private func statusSpans(_ attempt: Attempt) -> [Span] {
+    let points: String = attempt.assignment.isGraded ? "; \(attempt.pointsText)" : ""
+    let violation: String? = attempt.restrictionViolation.map { $0.text + points }
     if attempt.isSolved {
-      let continueLessonHint =
-        scene.lesson?.isOver == false ? "; \(scene.hint(.nextLessonStop))" : ""
-      return [Span(displayed("solved\(continueLessonHint)"), Style(.success, .bold))]
+      let next: String? = scene.lesson?.isOver == false ? scene.hint(.nextLessonStop) : nil
+      let text: String = ["solved", violation, next].compactMap(\.self).joined(separator: "; ")
+      return [Span(displayed(text), Style(.success, .bold))]
     }
-    if let assignmentViolation = attempt.restrictionViolation {
-      return [
-        Span(displayed("\(assignmentViolation.text); \(scene.hint(.goBack))"), .fault)
-      ]
-    }
+    if let violation { return [Span(displayed("\(violation); \(scene.hint(.goBack))"), .fault)] }
     let unreachedGoals = attempt.assignment.goals.indices.filter { !attempt.isGoalMet(at: $0) }
       .map { attempt.assignment.goals[$0] }.filter { !$0.mustHoldThroughout }
     if attempt.isPastTimeLimit(in: world),

@@ -44,13 +44,16 @@ extension Model {
   /// Does nothing if the attempt is not graded.
   mutating func recordSolvedTask(_ attempt: Attempt) {
     guard attempt.assignment.isGraded else { return }
-    if let openExercise {
-      scenarioLibrary.solvedExercises.recordSolution(
-        openExercise.name, commands: attempt.commands.count)
-    }
+    recordSolution(attempt)
     notice = Notice(
       "solved with \(pluralised(attempt.commands.count, "command")) (\(shortestSolutionText(attempt.assignment)))"
         + overallProgressSuffix)
+  }
+
+  mutating func recordSolution(_ attempt: Attempt) {
+    guard let openExercise else { return }
+    scenarioLibrary.solvedExercises.recordSolution(
+      openExercise.name, commands: attempt.commands.count)
   }
 
   /// Text to append to a status message, saying how many exercises are solved; empty until the

@@ -48,8 +48,10 @@ extension Model {
       return openFilePath.map { .open($0) } ?? .startCluster(world.configuration)
     case .open(let name):
       let typedName: String = name.lowercased()
+      let namesakes: [DemoFile] = scenarioLibrary.demos.filter { $0.name.lowercased() == typedName }
+      // A saved session has no count of stops, and must not hide a demo.
       let demo: DemoFile? =
-        scenarioLibrary.demos.first { $0.name.lowercased() == typedName }
+        namesakes.first { $0.lessonStopCount != nil } ?? namesakes.first
         ?? scenarioLibrary.demos.first { $0.name == RenamedDemos.currentName(for: typedName) }
       return .open(demo?.path ?? name)
     }

@@ -28,9 +28,13 @@ extension Model {
 
   /// A task's last goal can come after the cluster has settled or stalled, where an outcome would stop.
   mutating func runToSolutionOfTask() {
-    guard let solved = gradedAttempt?.historyAtSolution(after: history) else { return }
+    guard let gradedAttempt else { return }
+    let score = Score(of: gradedAttempt, onBranchOf: history)
+    let extendsBranch: Bool =
+      score.history.branch == history.branch && score.history.step > history.end
+    guard score.attempt.isSolved, extendsBranch else { return }
     let startStep = history.step
-    history = solved
+    history = score.history
     playback.undoLog.record(from: startStep, in: history)
   }
 

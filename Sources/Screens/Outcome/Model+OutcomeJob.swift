@@ -82,7 +82,11 @@ extension Model {
     notice = text.map { Notice($0) }
     returnToTab()
     var shown = ShownOutcome(outcome, askedAt: questionStep, from: startStep, in: history)
-    shown.taskVerdict = gradedAttempt?.verdict(in: history)
+    if let gradedAttempt {
+      let score = Score(of: gradedAttempt, onBranchOf: history)
+      shown.taskVerdict = score.text(in: world)
+      if score.attempt.isSolved { recordSolution(score.attempt) }
+    }
     presentation.open(shown)
     if let round = ShownRound(lastSince: startOfAnswer(askedAt: questionStep), in: history) {
       presentation.show(round, in: history)

@@ -131,7 +131,6 @@ struct AnswerSearch {
     if !partial.hasCommands {
       run.stop(at: 1, because: "the file has no commands; expected one command on each line")
     }
-    run.runUntilScoreIsFinal()
     var grade: Grade = run.grade(named: name)
     grade.warnings = partial.warnings
     return grade

@@ -12,21 +12,29 @@ extension Exercise {
       case .session(let session): grade(session, named: submission.name)
       case .unreadable(let problem): gradeForInvalidSubmission(submission.name, problem)
       }
+    if case .unreadable(let problem) = submission.content, !result.hasFullMarks, !submission.isEmpty
+    {
+      result.markForReview(line: problem.line, reason: "the file could not be read")
+    }
     if let warning = submission.encodingWarning { result.warnings.insert(warning, at: 0) }
     return result
   }
 
-  /// Grades a file that is not clearly an answer, and marks the result for review if one of the
-  /// student's `otherFiles`, such as an earlier attempt, would earn more.
+  /// Grades a file, and marks the result for review if one of the student's `otherFiles` would earn
+  /// more.
   package func grade(_ submission: Submission, comparedWith otherFiles: [Submission]) -> Grade {
     var result: Grade = grade(submission)
+    guard !result.hasFullMarks else { return result }
+    let isAnswer: Bool = submissionKind(of: submission) == .answer
+    var mostPoints: Int = result.points
     for other in otherFiles.map({ grade($0) }) {
       let points: Int = max(other.points, other.review?.otherPoints ?? 0)
-      guard points > max(result.points, result.review?.otherPoints ?? 0) else { continue }
+      guard points > mostPoints else { continue }
+      mostPoints = points
       result.review = Grade.Review(
         line: result.submissionError?.line ?? 1,
-        reason:
-          "this is not a valid answer, but the student also handed in \(other.submissionName)",
+        reason: (isAnswer ? "" : "this is not a valid answer, but ")
+          + "the student also handed in \(other.submissionName)",
         points: result.points, otherPoints: points)
     }
     return result
@@ -35,7 +43,6 @@ extension Exercise {
   func grade(running lines: [Submission.Line], named name: String) -> Grade {
     var run: SubmissionRun = SubmissionRun(self)
     run.play(lines)
-    run.runUntilScoreIsFinal()
     return run.grade(named: name)
   }
 

@@ -13,11 +13,13 @@ extension Exercise {
     "forward": .jump(.significantEvent),
   ]
 
-  /// Returns full marks if the plain commands solve the task, as a file or typed in plain mode.
+  /// Returns the best grade of the plain commands, as a file or typed in plain mode.
+  ///
+  /// An impossible command is skipped, as at the prompt.
   ///
   /// `readings` has the readings of the first lines, as far as the limits let them be read.
-  func fullMarks(
-    forPlainCommandsOf lines: [Submission.WrittenLine], _ readings: [[AnswerReader.Reading]],
+  func grade(
+    plainCommandsOf lines: [Submission.WrittenLine], _ readings: [[AnswerReader.Reading]],
     named name: String
   ) -> Grade? {
     let commandLines: [Submission.WrittenLine] = zip(lines, readings)
@@ -25,7 +27,7 @@ extension Exercise {
     guard !commandLines.isEmpty else { return nil }
     let reader: AnswerReader = AnswerReader(commandLines)
 
-    func fullMarks(preferring variant: Variant) -> Grade? {
+    func grade(preferring variant: Variant) -> Grade {
       var (run, warnings): (SubmissionRun, [LineWarning]) = (SubmissionRun(self), [])
       for line in lines.prefix(readings.count) where run.problem == nil {
         let choices: [AnswerReader.Reading] =
@@ -39,18 +41,19 @@ extension Exercise {
           warnings.append(LineWarning(line: line.number, text: "skipped \(refusal.text)"))
         }
       }
-      run.runUntilScoreIsFinal()
       var grade: Grade = run.grade(named: name)
       grade.warnings = warnings
-      return grade.hasFullMarks ? grade : nil
+      return grade
     }
 
-    if let grade = fullMarks(preferring: { _ in nil }) { return grade }
+    var best: Grade = grade(preferring: { _ in nil })
     let variants: [Variant] = [Self.readInPlainMode, Self.skipSentence]
-    for variant in variants where lines.contains(where: { variant($0) != nil }) {
-      if let grade = fullMarks(preferring: variant) { return grade }
+    for variant in variants
+    where !best.hasFullMarks && lines.contains(where: { variant($0) != nil }) {
+      let other: Grade = grade(preferring: variant)
+      if other.points > best.points { best = other }
     }
-    return nil
+    return best
   }
 
   private static func readInPlainMode(_ line: Submission.WrittenLine) -> AnswerReader.Reading? {

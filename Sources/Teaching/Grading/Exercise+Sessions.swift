@@ -18,10 +18,12 @@ extension Exercise {
       || ExerciseIdentity(session.scenario) == ExerciseIdentity(scenario)
   }
 
-  /// Grades a session's commands up to the step that was current when the session was saved.
-  ///
-  /// If the student solved the task and then rewound before saving, the commands after that step
-  /// count too.
+  /// The steps that may be simulated for all branches of a session.
+  private static let maxStepsOfSession: Int = 25 * Attempt.maxSteps
+  /// What a short branch counts for, so that the number of branches is limited too.
+  private static let leastStepsOfBranch: Int = 1_000
+
+  /// Returns the grade of the session's best branch; of equal ones, the first counts.
   func grade(_ session: SubmittedSession, named name: String) -> Grade {
     guard matchesScenario(of: session) else {
       let kind: String = session.scenario.exercise == nil ? "scenario" : "exercise"
@@ -31,43 +33,32 @@ extension Exercise {
         + "hand in a session of \"\(title)\", or its commands, one on each line"
       return gradeForInvalidSubmission(name, Grade.SubmissionError(line: 1, text: text))
     }
-    let movesBeforeSave: [SubmittedSession.StudentMove] = session.studentMoves.compactMap {
-      $0.trimmed(after: 0, upTo: session.savedStep)
-    }
-    var run: SubmissionRun = replay(movesBeforeSave, of: session)
-    run.runUntilScoreIsFinal()
-    let undoneMoves: [SubmittedSession.StudentMove] = session.studentMoves.filter {
-      $0.endStep > session.savedStep
-    }
-    if !run.attempt.isSolved, !undoneMoves.isEmpty {
-      // The student may have solved the task and then rewound to review it before saving.
-      let fullRun: SubmissionRun = replay(session.studentMoves, of: session)
-      if fullRun.attempt.isSolved { run = fullRun }
-    }
-    var grade: Grade = run.grade(named: name)
-    grade.submissionError =
-      grade.hasFullMarks
-      ? nil
-      : run.problem ?? session.problem.map(Grade.SubmissionError.init)
-        ?? Self.ungradedCommandProblem(in: undoneMoves, savedAt: session.savedStep)
-    return grade
-  }
-
-  /// Returns an error about a command that was not graded because the student undid it before
-  /// saving; nil if there is none.
-  private static func ungradedCommandProblem(
-    in undone: [SubmittedSession.StudentMove], savedAt step: Int
-  ) -> Grade.SubmissionError? {
-    for move in undone {
-      guard case .command(let command) = move.action, command.countsTowardsCommandLimit else {
-        continue
+    var best: Grade?
+    var doubt: String?
+    var stepsLeft: Int = Self.maxStepsOfSession
+    for branch in session.branches {
+      guard stepsLeft > 0 else {
+        doubt = "the session has too many branches to try them all"
+        break
       }
-      return Grade.SubmissionError(
-        line: move.line,
-        text: "`\(command.text)` does not count, because the session was saved before it, "
-          + "at step \(step)")
+      let run: SubmissionRun = replay(branch.moves, of: session)
+      var (grade, stepCount) = run.gradeAndStepCount(named: name)
+      stepsLeft -= max(stepCount, Self.leastStepsOfBranch)
+      grade.branch = branch.name
+      if grade.hasFullMarks {
+        if !run.hasForbiddenCommand { grade.submissionError = nil }
+        return grade
+      }
+      if grade.points > best?.points ?? -1 { best = grade }
     }
-    return nil
+    var result: Grade = best ?? grade(running: [], named: name)
+    result.submissionError =
+      result.submissionError ?? session.problem.map(Grade.SubmissionError.init)
+    if ExerciseIdentity(session.scenario) != ExerciseIdentity(scenario) {
+      doubt = "the session has another setup or other goals than the exercise"
+    }
+    if let doubt { result.markForReview(line: 1, reason: doubt) }
+    return result
   }
 
   private func replay(_ moves: [SubmittedSession.StudentMove], of session: SubmittedSession)

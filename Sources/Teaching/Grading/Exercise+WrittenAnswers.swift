@@ -22,8 +22,11 @@ extension Exercise {
     var grade: Grade =
       (lowest.first { $0.start == 0 && $0.grade.hasFullMarks && $0.grade.submissionError == nil }
       ?? lowest[0]).grade
-    if !grade.hasFullMarks {
-      grade = fullMarks(forPlainCommandsOf: lines, search.firstReadings, named: name) ?? grade
+    if !grade.hasFullMarks,
+      let plain = self.grade(plainCommandsOf: lines, search.firstReadings, named: name),
+      plain.hasFullMarks || plain.points > grade.points && search.lineThatChangesPoints == nil
+    {
+      grade = plain
     }
     func review(_ line: Submission.WrittenLine, _ reason: String, _ points: Int) -> Grade.Review {
       Grade.Review(line: line.number, reason: reason, points: grade.points, otherPoints: points)

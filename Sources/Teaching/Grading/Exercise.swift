@@ -11,9 +11,6 @@ package struct Exercise: Sendable {
   package let history: History
   let scenario: Scenario
 
-  /// The maximum number of steps that a submission may take; a longer run is treated as endless.
-  package static let maxSteps = 20_000
-
   /// Plays a scenario up to its `task` line, where the student takes control.
   ///
   /// - Parameters:
@@ -34,7 +31,7 @@ package struct Exercise: Sendable {
     // Use simulated signatures: they give the same results, and real ones would take nearly all of
     // the grading time.
     setupScenario.configuration.scheme = .ideal
-    var player = ScenarioPlayer(setupScenario, limit: 10 * Self.maxSteps)
+    var player = ScenarioPlayer(setupScenario, limit: 10 * Attempt.maxSteps)
     try player.play()
     if let failedOutcome = player.outcomes.first(where: { !$0.passed }) {
       throw LanguageError(

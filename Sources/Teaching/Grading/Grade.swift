@@ -7,6 +7,8 @@ package struct Grade: Hashable, Sendable {
   /// The student who handed in the file, if known.
   package var student: String?
   package let goals: [Goal]
+  /// The branch that was graded, if the submission is a session.
+  package internal(set) var branch: String?
   /// The error that ended grading early, if any.
   ///
   /// Examples are an unreadable file, an invalid or rejected command, and a command that the
@@ -48,9 +50,16 @@ package struct Grade: Hashable, Sendable {
     package let reasons: [String]
   }
 
-  package struct SubmissionError: Hashable, Sendable {
+  package struct SubmissionError: Hashable, Sendable, CustomStringConvertible {
     package let line: Int
     package let text: String
+
+    package var description: String { "line \(line): \(text)" }
+  }
+
+  /// Marks the grade because something that was not graded could earn any number of points.
+  mutating func markForReview(line: Int, reason: String) {
+    review = Review(line: line, reason: reason, points: points, otherPoints: maxPoints)
   }
 
   package var points: Int { goals.reduce(0) { $0 + ($1.isReached ? $1.points : 0) } }

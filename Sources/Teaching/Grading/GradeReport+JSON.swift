@@ -6,7 +6,7 @@ extension GradeReport {
   var json: JSON {
     .object([
       ("format", .string("pbftscope-grades")), ("version", .number(1)),
-      ("exercise", .string(exerciseTitle)),
+      ("exercise", .string(exerciseTitle)), ("exercise_file", .string(exerciseFile)),
       (
         "grades",
         .array(
@@ -43,6 +43,7 @@ extension GradeReport {
                     })
                 ),
                 ("review", grade.review?.json ?? .null),
+                ("branch", grade.branch.map(JSON.string) ?? .null),
               ])
           })
       ),
@@ -53,8 +54,7 @@ extension GradeReport {
   /// Returns a Gradescope result, as specified at
   /// gradescope-autograders.readthedocs.io/en/latest/specs.
   func gradescopeReport(for grade: Grade) -> JSON {
-    let problemLines: [String] = grade.submissionError.map { ["line \($0.line): \($0.text)"] } ?? []
-    let output: String = (grade.reviewLines + problemLines + grade.warnings.map(\.description))
+    let output: String = (grade.remarks + grade.warnings.map(\.description) + [exerciseLine])
       .joined(separator: "\n")
     // Request plain-text output. Gradescope renders HTML by default, and the output quotes the
     // student's submission.
@@ -96,7 +96,8 @@ extension GradeReport {
                 ("test-name", .string(goal.text.escapedForMarkdown)),
                 ("passed", .bool(goal.isReached)),
                 ("score", .number(goal.isReached ? goal.points : 0)),
-                ("max-score", .number(goal.points)), ("output", .string(grade.explanation(goal))),
+                ("max-score", .number(goal.points)),
+                ("output", .string(withExercise(grade.explanation(goal)))),
               ])
             })
         ),
@@ -107,17 +108,11 @@ extension GradeReport {
   /// exercism.org/docs/building/tooling/test-runners/interface.
   func exercismReport(for grade: Grade) -> JSON {
     // The status `error` means that the submission could not be run at all.
-    if let problem = grade.submissionError, grade.commandCount == 0, grade.points == 0 {
+    if grade.submissionError != nil, grade.commandCount == 0, grade.points == 0 {
       return .object([
         ("version", .number(3)), ("status", .string("error")),
         // Escape control characters, because Exercism interprets terminal escape codes in messages.
-        (
-          "message",
-          .string(
-            (grade.reviewLines + ["line \(problem.line): \(problem.text)"]).map(
-              \.escapingControlCharacters
-            ).joined(separator: "\n"))
-        ),
+        ("message", .string(withExercise(grade.remarks.joined(separator: "\n")))),
         ("tests", .array([])),
       ])
     }
@@ -132,13 +127,18 @@ extension GradeReport {
               ("name", .string(goal.text)), ("status", .string(goal.isReached ? "pass" : "fail")),
               (
                 "message",
-                goal.isReached && grade.review == nil ? .null : .string(grade.explanation(goal))
+                goal.isReached && grade.remarks.isEmpty ? .null : .string(grade.explanation(goal))
               ),
-              ("test_code", .string(goal.text)),
+              ("output", .string(withExercise(""))), ("test_code", .string(goal.text)),
             ])
           })
       ),
     ])
+  }
+
+  /// Adds the exercise's file to a text, for a format that has no field for it.
+  private func withExercise(_ text: String) -> String {
+    (text.isEmpty ? "" : text + "\n") + exerciseLine.escapingControlCharacters
   }
 
   /// The grades in the Common Test Report Format (ctrf.io).
@@ -151,6 +151,7 @@ extension GradeReport {
         "results",
         .object([
           ("tool", .object([("name", .string("pbftscope"))])),
+          ("extra", .object([("exercise", .string(exerciseFile))])),
           (
             "summary",
             .object([
@@ -170,7 +171,7 @@ extension GradeReport {
                     ("status", .string(goal.isReached ? "passed" : "failed")),
                     ("duration", .number(0)), ("suite", .array([.string(grade.submissionName)])),
                   ]
-                    + (goal.isReached && grade.review == nil
+                    + (goal.isReached && grade.remarks.isEmpty
                       ? [] : [("message", .string(grade.explanation(goal)))]))
               })
           ),

@@ -24,9 +24,8 @@ extension GradeReport {
             : "\(openingTag)><failure message=\"\((goal.reasons.first ?? "not reached").escapedForXML)\">"
               + "\(grade.explanation(goal).escapedForXML)</failure></testcase>")
       }
-      lines += grade.reviewLines.map {
-        "    <system-out>\($0.escapingControlCharacters.escapedForXML)</system-out>"
-      }
+      let output: [String] = grade.remarks + [exerciseLine.escapingControlCharacters]
+      lines.append("    <system-out>\(output.joined(separator: "\n").escapedForXML)</system-out>")
       lines.append("  </testsuite>")
     }
     return (lines + ["</testsuites>", ""]).joined(separator: "\n")
@@ -42,6 +41,7 @@ extension GradeReport {
       lines.append("\(goal.isReached ? "ok" : "not ok") \(index + 1) - \(name)")
       lines += grade.explanation(goal).split(separator: "\n").map { "# \($0)" }
     }
+    lines.append("# \(exerciseLine.escapingControlCharacters)")
     lines += reviewSummary.map { ["# \($0)"] } ?? []
     return (lines + [""]).joined(separator: "\n")
   }

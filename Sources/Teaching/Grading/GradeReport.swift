@@ -4,14 +4,21 @@ internal import Language
 /// The grades for one exercise, which can be written as plain text or in a machine-readable format.
 package struct GradeReport: Sendable {
   package let exerciseTitle: String
+  /// The path of the exercise, or a phrase that names a built-in one.
+  package let exerciseFile: String
   package let grades: [Grade]
   /// When grading began and ended, in milliseconds since 1970.
   package let startTime, endTime: Int
 
-  package init(exerciseTitle: String, grades: [Grade], startTime: Int = 0, endTime: Int = 0) {
-    (self.exerciseTitle, self.grades, self.startTime, self.endTime) = (
-      exerciseTitle, grades, startTime, endTime
-    )
+  package init(
+    exerciseTitle: String, exerciseFile: String, grades: [Grade], startTime: Int = 0,
+    endTime: Int = 0
+  ) {
+    self.exerciseTitle = exerciseTitle
+    self.exerciseFile = exerciseFile
+    self.grades = grades
+    self.startTime = startTime
+    self.endTime = endTime
   }
 
   package enum Format: String, Hashable, Sendable, CaseIterable {
@@ -43,6 +50,8 @@ package struct GradeReport: Sendable {
     }
   }
 
+  var exerciseLine: String { "exercise: \(exerciseFile)" }
+
   var reviewCount: Int { grades.count { $0.review != nil } }
 
   /// The number of results that are marked for review, as a sentence; nil if there are none.
@@ -56,10 +65,7 @@ package struct GradeReport: Sendable {
     var lines: [String] = []
     for grade in grades {
       lines.append("\(grade.submissionName): \(grade.points) of \(grade.maxPoints) points")
-      if let problem = grade.submissionError {
-        lines.append("  line \(problem.line): \(problem.text)")
-      }
-      lines += grade.reviewLines.map { "  " + $0 }
+      lines += grade.remarks.map { "  " + $0 }
       lines += grade.warnings.map { "  " + $0.description }
       for goal in grade.goals {
         let stepSuffix = goal.reachedOrViolatedStep.map { " (step \($0))" } ?? ""
@@ -67,6 +73,7 @@ package struct GradeReport: Sendable {
         lines += goal.reasons.map { "       \($0)" }
       }
     }
+    lines.append(exerciseLine)
     if grades.count > 1 {
       lines.append(
         "\(grades.count(where: \.hasFullMarks)) of \(grades.count) submissions reached every goal")
@@ -77,13 +84,14 @@ package struct GradeReport: Sendable {
 }
 
 extension Grade {
-  /// The sentence that marks the grade for review, if there is one.
-  var reviewLines: [String] { review.map { [$0.description] } ?? [] }
+  /// The mark for review, the graded branch and the problem, as far as the grade has them.
+  var remarks: [String] {
+    [review?.description, branch.map { "branch \($0)" }, submissionError?.description]
+      .compactMap { $0?.escapingControlCharacters }
+  }
 
-  /// Returns the mark for review and the reasons why a goal was missed, one per line.
+  /// Returns the remarks and the reasons why a goal was missed, one per line.
   func explanation(_ goal: Goal) -> String {
-    let problemLines = submissionError.map { ["line \($0.line): \($0.text)"] } ?? []
-    return (reviewLines + (goal.isReached ? [] : problemLines + goal.reasons))
-      .map(\.escapingControlCharacters).joined(separator: "\n")
+    (remarks + goal.reasons.map(\.escapingControlCharacters)).joined(separator: "\n")
   }
 }

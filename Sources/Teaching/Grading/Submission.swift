@@ -39,6 +39,8 @@ package struct Submission: Sendable {
   let content: Content
   /// A warning about the file's encoding, if it had to be guessed.
   private(set) var encodingWarning: LineWarning?
+  /// Whether the file has nothing but white space.
+  private(set) var isEmpty: Bool = false
 
   /// The maximum number of commands that are run for one submission.
   static let maxCommands: Int = 1_000
@@ -68,6 +70,7 @@ package struct Submission: Sendable {
       isHTML || HTMLText.isMarkup(source)
       ? HTMLText(source) { (try? Command(parsing: $0, in: Vocabulary(world.configuration))) != nil }
         .text : source
+    isEmpty = text.allSatisfy(\.isWhitespace)
     do throws(LanguageError) {
       content =
         try SubmittedSession(text, in: world.configuration).map(Content.session)

@@ -1,4 +1,3 @@
-internal import Explanations
 internal import Language
 internal import PBFT
 internal import Scenarios
@@ -12,25 +11,18 @@ struct SubmissionRun {
   private(set) var problem: Grade.SubmissionError?
   /// Whether the submission is a saved session.
   private let isSavedSession: Bool
-  private var stepsLeft: Int = Exercise.maxSteps
+  private var stepsLeft: Int = Attempt.maxSteps
   private var commandsLeft: Int = Submission.maxCommands
   /// The steps that may still be simulated to find where jumps lead.
-  private var jumpStepsLeft: Int = 2 * Exercise.maxSteps
+  private var jumpStepsLeft: Int = 2 * Attempt.maxSteps
+  /// The number of the line that began with each step.
+  private var linesByStep: [Int: Int] = [:]
   private var undoLog: UndoLog = UndoLog()
   /// Whether `problem` is an impossible command, after which the prompt would accept others.
   private var isRefused: Bool = false
   private let initialAttempt: Attempt
-  /// The run before the first command that is within the limit only because some drops are free.
-  @CopyOnWrite private var shorterRun: ShorterRun? = nil
-
-  /// Releases up to 0.7 counted every drop, and graded a submission up to the limit.
-  ///
-  /// The commands after that point must not lower the grade that it had then.
-  private struct ShorterRun: Sendable {
-    let line: Int
-    var history: History
-    var attempt: Attempt
-  }
+  /// Whether `problem` is a command that the task forbids.
+  private(set) var hasForbiddenCommand: Bool = false
 
   init(_ exercise: Exercise, isSavedSession: Bool = false) {
     history = exercise.history
@@ -39,33 +31,13 @@ struct SubmissionRun {
   }
 
   /// Runs the submission's lines until one fails.
-  ///
-  /// A saved session also stops once the student's commands have solved the exercise.
   mutating func play(_ lines: [Submission.Line]) {
-    for line in lines {
-      if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
-        return
-      }
+    for line in lines where problem == nil {
       let start: Int = history.step
-      let before: ShorterRun? =
-        shorterRun == nil && isAtLimitIfDropsCount
-        ? ShorterRun(line: line.number, history: history, attempt: attempt) : nil
-      problem = play(line.action).map {
-        Grade.SubmissionError(line: line.number, text: $0)
-      }
-      if let before, givenCount(in: attempt) > givenCount(in: before.attempt) {
-        shorterRun = before
-      }
+      problem = play(line.action).map { Grade.SubmissionError(line: line.number, text: $0) }
+      if history.step > start { linesByStep[start + 1] = line.number }
       if line.action.isUndoneWhole { undoLog.record(from: start, in: history) }
     }
-  }
-
-  private var isAtLimitIfDropsCount: Bool {
-    givenCount(in: attempt) == attempt.assignment.maxCommands
-  }
-
-  private func givenCount(in attempt: Attempt) -> Int {
-    attempt.commands.count + attempt.commandCount.freeDropCount
   }
 
   /// Ends the submission at a line, unless it has already ended.
@@ -77,18 +49,6 @@ struct SubmissionRun {
   mutating func resumeAfterRefusal() -> Grade.SubmissionError? {
     defer { isRefused = false }
     return isRefused ? problem.take() : nil
-  }
-
-  /// Runs the simulation until the score is final, or until time or steps run out.
-  mutating func runUntilScoreIsFinal() {
-    attempt.runUntilScoreIsFinal(in: &history, atMost: stepsLeft)
-    guard var shorter = shorterRun, !attempt.isSolved else { return }
-    shorter.attempt.runUntilScoreIsFinal(in: &shorter.history, atMost: Exercise.maxSteps)
-    guard shorter.attempt.points > attempt.points else { return }
-    history = shorter.history
-    attempt = shorter.attempt
-    problem = Grade.SubmissionError(
-      line: shorter.line, text: "the commands from here on were left out, because they lose points")
   }
 
   /// Performs the action, and returns an error message if it fails.
@@ -106,16 +66,12 @@ struct SubmissionRun {
     case .command(let command):
       guard commandsLeft > 0 else { return Self.tooLongMessage }
       commandsLeft -= 1
-      if let rejectionReason = attempt.assignment.rejectionReason(for: command)
-        ?? sequenceTooHighError(for: command)
-      {
-        return "`\(command.text)`: \(rejectionReason)"
+      // A forbidden command is not even tried, because it could take any time or memory.
+      if let reason = attempt.assignment.rejectionReason(for: command, in: history.world) {
+        hasForbiddenCommand = true
+        return "`\(command.text)`: \(reason)"
       }
-      let previousState: (History, Attempt) = (history, attempt)
-      let failure: String? = runStepByStep(ResumableOperation(command), command.text)
-      // If the command exceeded one of the task's limits, undo it so that it has no effect.
-      if attempt.restrictionViolation != nil { (history, attempt) = previousState }
-      return failure
+      return runStepByStep(ResumableOperation(command), command.text)
     }
   }
 
@@ -140,26 +96,6 @@ struct SubmissionRun {
     return "`\(command)`: \(error.description)"
   }
 
-  /// Returns an error message if the command forges a sequence number that is too high to simulate.
-  ///
-  /// A view change fills every unused sequence number below the forged one, which could exhaust
-  /// memory. No limit is needed if the replicas enforce watermarks and the student cannot disable
-  /// that check.
-  private func sequenceTooHighError(for command: Command) -> String? {
-    guard let forgedSequence = command.highestForgedSequence else { return nil }
-    let world: World = history.world
-    let areWatermarksEnforced: Bool =
-      world.settings.protocol.hasCheckpoints && !attempt.assignment.allowedCommands.contains("rule")
-      && !world.rulesOff.contains(.withinWatermarks) && !world.rulesOff.contains(.garbageCollection)
-    let lastExecuted: Int =
-      world.members.replicas.map { world.lastExecuted(of: $0).number }.max() ?? 0
-    let maxAllowedSequence: Int = lastExecuted + Self.maxSequenceGap
-    return areWatermarksEnforced || forgedSequence.number <= maxAllowedSequence
-      ? nil : "this sequence number is too high to simulate; use at most \(maxAllowedSequence)"
-  }
-
-  private static let maxSequenceGap: Int = 250
-
   static let tooLongMessage: String =
     "the submission is too long (expected at most \(Submission.maxCommands) commands)"
 
@@ -178,53 +114,28 @@ struct SubmissionRun {
         let isDone: Bool = try resumableOperation.proceed(in: &history, for: &stepBudget)
         stepsLeft -= 1
         attempt.evaluateLatestStep(of: history)
-        if let violation = attempt.restrictionViolation { return "`\(text())`: \(violation.text)" }
+        if let violation = attempt.restrictionViolation {
+          hasForbiddenCommand = violation.command != nil
+          return "`\(text())`: \(violation.text)"
+        }
         if isDone { return nil }
       } catch { return refuse(text(), error) }
     }
-    return "`\(text())` exceeds the limit of \(Exercise.maxSteps) steps"
+    return "`\(text())` exceeds the limit of \(Attempt.maxSteps) steps"
   }
 
-  func grade(named name: String) -> Grade {
-    // The author's remark says why the attempt failed, so it goes with the first missed goal.
-    let firstMissedIndex: Int? = attempt.assignment.goals.indices.first {
-      !attempt.isGoalMet(at: $0)
+  /// Returns the grade of the commands so far, and the number of steps that were simulated for it.
+  func gradeAndStepCount(named name: String) -> (grade: Grade, stepCount: Int) {
+    let score = Score(of: attempt, in: history)
+    var grade = Grade(score, named: name)
+    grade.submissionError = problem
+    if !hasForbiddenCommand, let step = score.attempt.lastCountedStep {
+      grade.submissionError = Grade.SubmissionError(
+        line: linesByStep[step + 1] ?? 1,
+        text: "the commands from here on were left out, because they lose points")
     }
-    let goals: [Grade.Goal] = attempt.assignment.goals.enumerated().map { index, goal in
-      let isReached: Bool = attempt.isGoalMet(at: index)
-      return Grade.Goal(
-        text: goal.text ?? goal.condition.text, points: goal.points, isReached: isReached,
-        reachedOrViolatedStep: attempt.goalOutcomeSteps[index],
-        reasons: isReached
-          ? []
-          : failureReasons(for: goal, at: index)
-            + [index == firstMissedIndex ? attempt.latestRemark : nil].compactMap(\.self))
-    }
-    return Grade(
-      submissionName: name, goals: goals, submissionError: problem,
-      commandCount: attempt.commands.count)
+    return (grade, max(score.history.step, history.step) - attempt.startStep)
   }
 
-  private func failureReasons(for goal: LessonLine.Goal, at index: Int) -> [String] {
-    guard goal.mustHoldThroughout else {
-      let reasons: [String] = history.world.formatter.whatHappened(
-        insteadOf: goal.condition, in: history.world)
-      return reasons.isEmpty
-        ? ["this happened more than \(attempt.assignment.timeLimit.text) after the last command"]
-        : reasons
-    }
-    guard let step = attempt.goalOutcomeSteps[index] else {
-      return ["this goal counts only if another goal is reached"]
-    }
-    let world: World = history.world(at: Moment(branch: history.branch, step: step))
-    return world.formatter.whatHappened(insteadOf: goal.condition, in: world) + [
-      "the condition stopped holding at step \(step)"
-    ]
-  }
-}
-
-extension Attempt {
-  fileprivate var points: Int {
-    assignment.goals.indices.filter(isGoalMet).reduce(0) { $0 + assignment.goals[$1].points }
-  }
+  func grade(named name: String) -> Grade { gradeAndStepCount(named: name).grade }
 }

@@ -2,6 +2,7 @@ internal import Language
 internal import Scenarios
 internal import Screens
 internal import Simulation
+internal import Teaching
 
 extension EventLoop {
   /// Runs the `:save` command.
@@ -13,13 +14,26 @@ extension EventLoop {
       overwritableFiles.record(resolvedPath)
       model.recordSaveOfSession()
       let clauses: [String?] = [
-        "saved: \(path), \(pluralised(model.history.stepCount, "step"))", backupRemark,
-        "pbftscope \(shellQuoted(path)) opens it", remarkOnOtherParts,
+        "saved: \(path), \(pluralised(model.history.stepCount, "step"))", remarkOnScore,
+        backupRemark,
+        "pbftscope \(shellQuoted(ScenarioName.argument(forFile: path))) opens it",
+        remarkOnOtherParts,
       ]
       model.showNotice(clauses.compactMap(\.self).joined(separator: "; "))
     } catch {
       model.showFileError(error.message)
     }
+  }
+
+  /// What `grade` gives the session, if that is an exercise.
+  private var remarkOnScore: String? {
+    guard let exercise = try? Exercise(scenario) else { return nil }
+    let text: String = SessionFile.text(of: model, on: scenario)
+    let grade: Grade = exercise.grade(Submission("", parsing: text, in: exercise.history.world))
+    let branch: String =
+      model.history.branches.count > 1 ? grade.branch.map { " on branch \($0)" } ?? "" : ""
+    let problem: String = grade.submissionError.map { " (\($0.text))" } ?? ""
+    return "it scores \(grade.points) of \(pluralised(grade.maxPoints, "point"))\(branch)\(problem)"
   }
 
   /// Warns that a file holds one session, if the list of parts holds more.

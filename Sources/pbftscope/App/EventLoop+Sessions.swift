@@ -30,7 +30,7 @@ extension EventLoop {
     }
     model.restoreScreen(of: run)
     if let lecture = run.lecture { offerUnexportedEdits(of: lecture.value, at: lecture.path) }
-    model.show(report: run.report.lines)
+    model.show(report: run.reportLines)
   }
 
   /// Replaces the current session with a demo, scenario or saved session, given by name or path.
@@ -38,7 +38,8 @@ extension EventLoop {
   mutating func open(_ name: String, by read: SessionReadFunction = readWithoutScreen)
     -> SessionFile.LoadedRun?
   {
-    let path = resolveScenarioPath(name)
+    let named: ScenarioName = ScenarioName(name)
+    let path: String = named.path
     guard
       access(SessionFile.absolutePath(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil
         || name.contains(where: "./~".contains)
@@ -52,7 +53,12 @@ extension EventLoop {
     // Plain mode has no Start tab from which the user would know the title.
     let title: String? = model.display.isPlainMode ? run.scenario.title : nil
     let titleNote: String = title.map { " (\($0))" } ?? ""
-    model.showNotice("opened: \(path)\(titleNote)\(continueLessonHint)\(autosaveNote)")
+    // The prompt has already replaced the name of a listed file with its path.
+    let builtIn: BuiltInScenario? = BuiltInScenario(named: defaultExportTitle(of: path))
+    let remark: String? =
+      named.remark ?? (run.session == nil ? builtIn?.remark(onStandIn: path) : nil)
+    model.showNotice(
+      "\(remark ?? "opened: \(path)")\(titleNote)\(continueLessonHint)\(autosaveNote)")
     finishOpening(run)
     return run
   }
@@ -77,11 +83,15 @@ extension EventLoop {
       case .moreClients(let configuration, _, _, _):
         replaceSession(with: SessionFile.LoadedRun(History(configuration, limit: maxSteps)))
       case .demo(let path, _):
-        replaceSession(resolveScenarioPath(path), toLine: nil, by: readWithoutScreen)?.autosaveNote
+        replaceSession(ScenarioName(path).path, toLine: nil, by: readWithoutScreen)?.autosaveNote
       }
     guard let autosaveNote else { return nil }
     earlierSessions = sessions.suffix(Self.maxEarlierSessions)
-    model.setUp(session, remark: model.scenarioLibrary.isAutosaved ? "" : autosaveNote)
+    var remark: String = model.scenarioLibrary.isAutosaved ? "" : autosaveNote
+    if case .demo(let path, _) = session, let ambiguity = ScenarioName(path).remark {
+      remark += "; \(ambiguity)"
+    }
+    model.setUp(session, remark: remark)
     return autosaveNote
   }
 

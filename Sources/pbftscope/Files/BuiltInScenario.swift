@@ -60,6 +60,11 @@ struct BuiltInScenario {
     self = scenario
   }
 
+  init?(namedOrNumbered name: String) {
+    guard let scenario = Self(named: name) ?? Self(numbered: name) else { return nil }
+    self = scenario
+  }
+
   private init(relativePath: String, text: String) {
     self.relativePath = relativePath
     self.text = text
@@ -71,7 +76,7 @@ struct BuiltInScenario {
   }
 }
 
-private let scenarioExtension = ".pbft"
+let scenarioExtension: String = ".pbft"
 
 extension Array {
   /// Orders files by the leading number of their name and then alphabetically, so that `2-x` sorts
@@ -96,18 +101,4 @@ extension String {
 /// file.
 func resolveRenamedDemoPath(_ path: String) -> String {
   [path, RenamedDemos.currentName(for: path)].first { access($0, F_OK) == 0 } ?? path
-}
-
-/// Returns the path of a scenario that the user names: a file by its path, or a demo by its name or
-/// number.
-///
-/// A file takes precedence over a built-in scenario. The `.pbft` extension and a leading `demos/`
-/// can be omitted. A renamed demo can still be found by its old name. If nothing matches, `name` is
-/// returned unchanged.
-func resolveScenarioPath(_ name: String) -> String {
-  let candidatePaths: [String] = [name, RenamedDemos.currentName(for: name)].flatMap {
-    [$0, $0 + scenarioExtension, "demos/\($0)\(scenarioExtension)"]
-  }
-  if let file = candidatePaths.first(where: { access($0, F_OK) == 0 }) { return file }
-  return (BuiltInScenario(named: name) ?? BuiltInScenario(numbered: name))?.path ?? name
 }

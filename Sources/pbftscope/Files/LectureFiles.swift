@@ -11,18 +11,18 @@ extension LectureReader {
   static func onDisk(adding newFile: File?) -> LectureReader {
     LectureReader { name, lecture throws(LectureError) in
       let paths: [String] = possiblePaths(of: name, in: lecture)
+      let builtIn: BuiltInScenario? = BuiltInScenario(namedOrNumbered: name)
       for path in paths {
         if let newFile, newFile.source == .file(path: SessionFile.absolutePath(of: path)) {
           return newFile
         }
         guard sizeOfRegularFile(path) != nil else { continue }
+        if builtIn != nil, ScenarioName.isSavedSession(path) { continue }
         do throws(FileError) {
           return File(at: relativePath(of: path), text: try readText(path).text)
         } catch { throw LectureError(error.message) }
       }
-      guard let builtIn = BuiltInScenario(named: name) ?? BuiltInScenario(numbered: name) else {
-        throw missingPartError(name, at: paths)
-      }
+      guard let builtIn else { throw missingPartError(name, at: paths) }
       return File(
         path: builtIn.path, source: .builtIn(name: builtIn.qualifiedName), text: builtIn.text)
     }
@@ -72,6 +72,24 @@ extension Lecture {
       self = try LectureReader.onDisk.read(LectureReader.File(at: path, text: text))
     } catch { throw FileError(error.description) }
   }
+
+  /// Names the files beside the lecture that it plays instead of built-in lessons; nil if there are none.
+  func remarkOnStandIns(at path: String) -> String? {
+    let ownPath: String = SessionFile.absolutePath(of: path)
+    let remarks: [String] = parts.map(\.path).uniqued().compactMap { partPath in
+      let absolutePath: String = SessionFile.absolutePath(of: partPath)
+      guard absolutePath != ownPath else { return nil }
+      let name: Substring = absolutePath.trimmingPrefix(folder(of: ownPath) + "/")
+      let stem: Substring =
+        name.hasSuffix(scenarioExtension) ? name.dropLast(scenarioExtension.count) : name
+      return BuiltInScenario(namedOrNumbered: String(stem))?.remark(onStandIn: partPath)
+    }
+    return remarks.isEmpty ? nil : remarks.joined(separator: "; ")
+  }
+
+  func printRemarkOnStandIns(at path: String) {
+    StandardStreams.writeWarnings([remarkOnStandIns(at: path)].compactMap(\.self), about: path)
+  }
 }
 
 /// A file that a subcommand plays part by part.
@@ -86,6 +104,7 @@ enum PlayableFile {
     do throws(FileError) { lecture = try Lecture(text, at: path) } catch {
       throw fail(error.message)
     }
+    lecture?.printRemarkOnStandIns(at: path)
     self =
       try lecture.map(Self.lecture)
       ?? .scenario(Lecture.Part(parseScenario(text, of: path), path: path))

@@ -30,6 +30,11 @@ enum SessionFile {
       self.init(History(part.scenario.configuration, limit: limit), part.scenario)
     }
 
+    /// What the user should know about the file.
+    var reportLines: [String] {
+      report.lines + [lecture.flatMap { $0.value.remarkOnStandIns(at: $0.path) }].compactMap(\.self)
+    }
+
     /// The list of lessons and questions, if the file is a journal.
     var journalledParts: JournalledPartList? { session.flatMap { JournalledPartList($0) } }
 
@@ -67,7 +72,11 @@ enum SessionFile {
 
   /// Loads a whole scenario or session; an error ends the program with exit code 2.
   static func loadOrExit(_ path: String) throws -> LoadedRun {
-    do throws(FileError) { return try loadWhole(path) } catch { throw fail(error.message) }
+    do throws(FileError) {
+      let run: LoadedRun = try loadWhole(path)
+      run.lecture?.value.printRemarkOnStandIns(at: path)
+      return run
+    } catch { throw fail(error.message) }
   }
 
   static func loadWhole(_ path: String) throws(FileError) -> LoadedRun {

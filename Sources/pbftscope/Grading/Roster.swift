@@ -52,6 +52,9 @@ struct Roster {
     disambiguateNames { $0.name = $0.submittedFileOrFolder.path }
   }
 
+  /// Whether the names of an LMS download show that the files are those of several students.
+  var hasSeveralNamedStudents: Bool { studentCounts.contains { $0.key != .plain && $0.value > 1 } }
+
   /// One line for each layout, such as `Canvas layout: 31 students`.
   var summaryLines: [String] {
     DownloadLayout.allCases.compactMap { layout in

@@ -141,11 +141,14 @@ struct Student: Sendable {
     let otherFiles: [File] = files.filter {
       $0.entry.pathBytes != bestCandidate.file.entry.pathBytes
     }
+    // A valid answer replaces the earlier attempts.
+    let rivals: [File] = bestCandidate.kind == .answer ? latestFiles : files
+    let leastKind: Exercise.SubmissionKind = bestCandidate.kind == .answer ? .answer : .unrelated
     let alternatives: [Submission] =
-      bestCandidate.kind == .answer
-      ? []
-      : otherFiles.filter { !$0.entry.isAuxiliaryFile }.map { Self.read($0, for: exercise) }
-        .filter { exercise.submissionKind(of: $0) != .unreadable }
+      rivals.filter {
+        !$0.entry.isAuxiliaryFile && $0.entry.pathBytes != bestCandidate.file.entry.pathBytes
+      }
+      .map { Self.read($0, for: exercise) }.filter { exercise.submissionKind(of: $0) >= leastKind }
     let skippedFileNotes: [String] = otherFiles.filter { $0.upload?.isReceipt != true }.map {
       "\($0.entry.path): not graded, because \(bestCandidate.file.entry.path) is graded for this student"
     }

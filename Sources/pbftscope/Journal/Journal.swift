@@ -100,7 +100,7 @@ final class Journal {
     if file == nil, lines.isEmpty, !mustBecomeNewest {
       context.screen = writer.writtenContext.screen
     }
-    return lines + writer.lines(context, writingPathsWith: pathForJournal)
+    return lines + writer.lines(context, writingPathsWith: pathFromHome)
   }
 
   private static func text(_ lines: [String]) -> String {

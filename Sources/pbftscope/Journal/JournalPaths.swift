@@ -6,8 +6,8 @@ internal import Scenarios
 private let resolvedHome: String? = homeFolder(ProcessInfo.processInfo.environment).map(
   SessionFile.absolutePath)
 
-/// Writes `~` for the home folder, because students hand in their journals.
-func pathForJournal(_ path: String) -> String { shortPath(path, home: resolvedHome) }
+/// Writes `~` for the home folder, because journals are handed in and reports are handed out.
+func pathFromHome(_ path: String) -> String { shortPath(path, home: resolvedHome) }
 
 /// Returns the shell command that continues a journal.
 func resumeCommand(for journalPath: String) -> String {

@@ -99,7 +99,7 @@ struct StateFolder {
   func latestEdits(ofLectureAt path: String) -> (journal: Entry, list: PartList)? {
     for journal in journals {
       guard let text = JournalText(at: journal.path), text.editsList,
-        text.namesLecture(at: pathForJournal(path)) || text.namesLecture(at: path),
+        text.namesLecture(at: pathFromHome(path)) || text.namesLecture(at: path),
         let session = try? Scenario(parsing: readText(journal.path).text).session,
         let list = JournalledPartList(session)?.list, list.lecturePath == path, list.isLectureEdited
       else { continue }

@@ -41,7 +41,7 @@ enum CommandLineSuggestions {
   }
 
   private static func exists(_ name: String) -> Bool {
-    let path: String = resolveScenarioPath(name)
+    let path: String = ScenarioName(name).path
     return access(path, F_OK) == 0 || BuiltInScenario(named: path) != nil
   }
 

@@ -9,7 +9,8 @@ struct GradeCommand: ParsableCommand {
     commandName: "grade",
     abstract: "Grade submissions for an exercise.",
     discussion: """
-      A submission is a text file with one command on each line, or a saved session of the exercise. Each \
+      A submission is a text file with one command on each line, or a saved session of the exercise, whose best \
+      branch counts. The commands count up to the first that the task forbids. Each \
       submission runs in its own simulation, in parallel with the others. It can use only the commands that the \
       exercise allows, and cannot read or write files.
 
@@ -27,9 +28,7 @@ struct GradeCommand: ParsableCommand {
         pbftscope grade exercises/02-two-two-partition submissions/
       """)
 
-  @Argument(
-    help: "An exercise file, or the name of a built-in exercise.", completion: .scenario,
-    transform: resolveScenarioPath)
+  @Argument(help: "An exercise file, or the name of a built-in exercise.", completion: .scenario)
   var exercise: String
 
   @Argument(
@@ -54,14 +53,18 @@ struct GradeCommand: ParsableCommand {
   var output: String?
 
   func run() throws {
-    let scenario: Scenario = try readScenario(exercise)
+    let named: ScenarioName = ScenarioName(exercise, isOtherFile: couldBeSubmission)
+    printNotes([named.remark].compactMap(\.self))
+    let scenario: Scenario =
+      try named.builtIn.map { try parseScenario($0.text, of: $0.path) } ?? readScenario(named.path)
+    let localFiles: [String] = named.builtIn == nil ? [named.path] : []
     let startMilliseconds: Int = Self.unixTimeMilliseconds
     let baseExercise: Exercise
     do throws(LanguageError) {
       baseExercise = try Exercise(
         scenario, seed: seedFrom.flatMap { $0 == "file" ? nil : Seed.derivedFromName($0) })
-    } catch { throw fail("\(exercise): \(error)") }
-    let students: [Student] = try students(of: baseExercise)
+    } catch { throw fail("\(named.path): \(error)") }
+    let students: [Student] = try students(of: baseExercise, ignoring: localFiles)
     let scenarioToReseed: Scenario? = seedFrom == "file" ? scenario : nil
     let results: [StudentResult] = [Int].concurrently(students.count) {
       index in
@@ -73,20 +76,35 @@ struct GradeCommand: ParsableCommand {
       printNotes(grade.warnings.map { "\(grade.submissionName): \($0)" })
     }
     let report: GradeReport = GradeReport(
-      exerciseTitle: baseExercise.title, grades: results.map(\.grade), startTime: startMilliseconds,
+      exerciseTitle: baseExercise.title,
+      exerciseFile: named.builtIn.map { "\($0.path) (built in)" } ?? pathFromHome(named.path),
+      grades: results.map(\.grade), startTime: startMilliseconds,
       endTime: Self.unixTimeMilliseconds)
-    try write(report, fileStems: results.map(\.resultFileStem))
+    try write(report, fileStems: results.map(\.resultFileStem), sparing: localFiles + submissions)
     if format != .text || output != nil { printNotes([report.reviewSummary].compactMap(\.self)) }
     if format != .exercism, !report.grades.allSatisfy(\.hasFullMarks) { throw ExitCode(1) }
   }
 
+  /// Returns whether a file that has the name of a built-in exercise may be a student's.
+  private func couldBeSubmission(_ path: String) -> Bool {
+    if ScenarioName.isSavedSession(path) { return true }
+    guard path != exercise || !exercise.hasSuffix(scenarioExtension) else { return false }
+    let file: String = SessionFile.absolutePath(of: path) + "/"
+    return submissions.contains { file.hasPrefix(SessionFile.absolutePath(of: $0) + "/") }
+  }
+
   /// Assigns the submitted files to students, and says how; throws if that is ambiguous.
-  private func students(of baseExercise: Exercise) throws -> [Student] {
+  private func students(of baseExercise: Exercise, ignoring files: [String]) throws -> [Student] {
     var roster: Roster = try Roster(
-      submissions, ignoring: [exercise, output].compactMap { $0 }, layout: layout, for: baseExercise
+      submissions, ignoring: files + [output].compactMap(\.self), layout: layout, for: baseExercise
     )
     printNotes(roster.warnings)
-    if try mustGradeAsOneStudent(roster.students, baseExercise) { roster.mergeIntoOneStudent() }
+    if try mustGradeAsOneStudent(roster.students, baseExercise) {
+      guard output == nil || !roster.hasSeveralNamedStudents else {
+        throw fail("nothing was graded")
+      }
+      roster.mergeIntoOneStudent()
+    }
     guard roster.ambiguities.isEmpty else {
       printNotes(roster.ambiguities)
       throw fail("nothing was graded")
@@ -161,11 +179,11 @@ struct GradeCommand: ParsableCommand {
       grade: grade, resultFileStem: chosenSubmission.resultName, notes: chosenSubmission.notes)
   }
 
-  private func write(_ report: GradeReport, fileStems: [String]) throws {
+  private func write(_ report: GradeReport, fileStems: [String], sparing inputs: [String]) throws {
     guard format.isSingleSubmission, let output,
       report.grades.count > 1 || Self.isFolderPath(output)
     else {
-      return try write(report, to: output)
+      return try write(report, to: output, sparing: inputs)
     }
     try makeFolder(output)
     var fileNamer: ResultFileNamer = ResultFileNamer(
@@ -175,7 +193,9 @@ struct GradeCommand: ParsableCommand {
     for (index, grade) in report.grades.enumerated() {
       do throws(FileError) {
         try fileNamer.withUniquePath(forResultAt: index) { path throws(FileError) in
-          try write(GradeReport(exerciseTitle: report.exerciseTitle, grades: [grade]), to: path)
+          let single = GradeReport(
+            exerciseTitle: report.exerciseTitle, exerciseFile: report.exerciseFile, grades: [grade])
+          try write(single, to: path, sparing: inputs)
         }
       } catch { failures.append(error.message) }
     }
@@ -187,7 +207,9 @@ struct GradeCommand: ParsableCommand {
     path.hasSuffix("/") || isFolder(path)
   }
 
-  private func write(_ report: GradeReport, to path: String?) throws(FileError) {
+  private func write(_ report: GradeReport, to path: String?, sparing inputs: [String])
+    throws(FileError)
+  {
     let text: String = report.text(format, context: classroomMetadata)
     // Do not escape control characters in CSV output: its fields are already escaped, and its CR LF
     // line endings must stay intact.
@@ -198,7 +220,7 @@ struct GradeCommand: ParsableCommand {
       }
       throw FileError("stdout: the output is incomplete: \(problem)")
     }
-    let file: OutputFile = try OutputFile(path, sparing: [exercise] + submissions)
+    let file: OutputFile = try OutputFile(path, sparing: inputs)
     file.write(escapedText)
     try file.finishAndReport()
   }

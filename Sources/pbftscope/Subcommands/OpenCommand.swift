@@ -20,9 +20,13 @@ struct OpenCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "A scenario or a lecture, the name or number of a demo, or a saved session.",
-    completion: .scenario, transform: resolveScenarioPath)
-  var file: String?
+    help: ArgumentHelp(
+      "A scenario or a lecture, the name or number of a demo, or a saved session.",
+      valueName: "file"),
+    completion: .scenario, transform: { ScenarioName($0) })
+  var name: ScenarioName?
+
+  private var file: String? { name?.path }
 
   @Option(help: "Load the session file up to, but not including, this line.")
   var toLine: Int?
@@ -87,7 +91,7 @@ struct OpenCommand: ParsableCommand {
     if historyOptions.journal, stateFolder == nil {
       model.showFileError("autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
-    model.show(report: loadedRun.report.lines)
+    model.show(report: [name?.remark].compactMap(\.self) + loadedRun.reportLines)
     if !preferences.isPlain { model.announceQuestions() }
     var eventLoop = EventLoop(
       model, on: loadedRun.scenario, journal: autosaveJournal, maxSteps: maxSteps, launchFile: file,

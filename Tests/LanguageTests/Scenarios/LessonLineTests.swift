@@ -192,16 +192,8 @@ import Testing
   }
 
   @Test func `a student who enters no commands earns no points`() throws {
-    var (attempt, history) = try beginAttempt("keep not violated\ngoal R1 crashed")
-    attempt.runUntilScoreIsFinal(in: &history)
+    let (start, history) = try beginAttempt("keep not violated\ngoal R1 crashed")
+    let attempt = Score(of: start, in: history).attempt
     #expect(attempt.points == 0 && !attempt.isSolved)
-  }
-}
-
-extension Attempt {
-  fileprivate var points: Int {
-    assignment.goals.indices.reduce(0) {
-      $0 + (isGoalMet(at: $1) ? assignment.goals[$1].points : 0)
-    }
   }
 }
