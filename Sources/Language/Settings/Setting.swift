@@ -151,7 +151,13 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   package func applyingValue(
     _ text: String, to configuration: Configuration
   ) throws(LanguageError) -> Configuration {
-    try Configuration(parsing: "\(keyword)=\(text)", base: configuration)
+    // Text after a space would be read as further settings, or as a comment.
+    guard !text.trimmed.contains(where: { $0.isWhitespace || $0 == "=" }) else {
+      throw LanguageError(
+        line: 1, column: 1, problem: "\(quoted(text)) is not one value",
+        expected: "a value without spaces")
+    }
+    return try Configuration(parsing: "\(keyword)=\(text.trimmed)", base: configuration)
   }
 }
 

@@ -104,8 +104,8 @@ extension MessageFault {
         throw CommandError("\(share)% is not a valid share", help: "type 1 to 100")
       }
       percent = share
-    case .period: period = try entry.period() ?? period
-    case .delay: delay = try entry.delay() ?? delay
+    case .period: period = try entry.period()
+    case .delay: delay = try entry.delay()
     case .verb, .kind, .extent: break
     }
   }

@@ -27,7 +27,7 @@ extension FieldValue {
     }
   }
 
-  /// Returns the value for what has been typed so far; nil if that is only the start of one.
+  /// Returns the value for what has been typed so far; nil if this kind of value cannot be typed.
   func entering(_ entry: FieldEntry, in world: World) throws(CommandError) -> FieldValue? {
     switch self {
     case .replica: return .replica(try entry.replica(in: world))
@@ -41,11 +41,11 @@ extension FieldValue {
       return .backup(id)
     case .target: return .target(FaultTarget(to: [.replica(try entry.replica(in: world))]))
     case .groups(let groups): return .groups(try Self.moving(entry.replica(in: world), in: groups))
-    case .time: return try entry.delay().map(FieldValue.time)
+    case .time: return .time(try entry.delay())
     case .parameter(.replica, let kind):
       return .parameter(.replica(try entry.replica(in: world)), of: kind)
     case .parameter(.time, let kind):
-      return try entry.delay().map { .parameter(.time($0), of: kind) }
+      return .parameter(.time(try entry.delay()), of: kind)
     case .parameter(.count, let kind): return .parameter(.count(try entry.number()), of: kind)
     case .parameter(.view, let kind):
       return .parameter(.view(View(try entry.number(), in: world.members.epoch)), of: kind)

@@ -114,7 +114,7 @@ package struct QuestionEditor: Sendable {
       }
       item = item.setting(value, clause: clause, in: onset)
     case .when where item.moment?.moment.delay != nil:
-      guard let time = try entry.period() else { return }
+      let time: Duration = try entry.period()
       choose(try finder.find(FaultMoment(.timePassed(time))))
       delay = time
       offer = MomentOffer(about: replicaForMoments, waiting: time, in: start)
@@ -122,7 +122,7 @@ package struct QuestionEditor: Sendable {
       let replica = try entry.replica(in: start.world)
       if let moment = item.moment?.moment { choose(try finder.find(moment.about(replica))) }
       offer = MomentOffer(about: replica, waiting: delay, in: start)
-    case .period: item.period = try entry.period() ?? item.period
+    case .period: item.period = try entry.period()
     case .setUp: return
     }
     replan()

@@ -89,3 +89,12 @@ struct LineEditor: Hashable, Sendable {
     return [Span(before, style), cursor, Span(String(after.dropFirst()), style)]
   }
 }
+
+extension Key {
+  /// Whether the key is a character, or edits a line of text.
+  var isForText: Bool {
+    if case .character = self { return true }
+    var editor: LineEditor = LineEditor()
+    return editor.edit(with: self)
+  }
+}

@@ -22,44 +22,58 @@ extension Model {
   /// Returns false if the key is not search input and must be handled as a shortcut.
   mutating func typeIntoFilter(_ key: Key) throws(InputRefusal) -> Bool {
     if resumeSearch(with: key) { return true }
-    guard let filter = activeFilter?.applying(key) else { return false }
-    // If the user has rebound a letter key to Up or Down, that key moves the selection instead of
-    // starting a search.
-    if activeFilter?.isEmpty == true, [.up, .down].contains(keys.defaultKey(key)) { return false }
-    // The user's own binding of a Ctrl key comes before its use for editing.
-    if case .control = key, key != .control("u"), keys.isRebound(key) { return false }
-    let isUnchanged: Bool = filter == activeFilter
-    if window != nil {
-      guard window?.setSearchFilter(filter, after: key) == true else { return false }
-      if isUnchanged { throw InputRefusal(Self.unchangedSearchReason) }
-      return true
-    }
-    if case .character(let character) = key, character.isUppercase, !typesCapital(key) {
-      if activeFilter?.text.last?.isLetter != true {
+    guard let before = activeFilter else { return false }
+    if key == .delete, before.isEmpty { throw InputRefusal(Self.emptySearchReason) }
+    guard let filter = before.applying(key) else { return false }
+    if isShortcutInSearch(key) {
+      if tabTakesKeys, case .character(let character) = key, character.isUppercase,
+        !(before.text.last?.isLetter ?? false)
+      {
         interruptedSearch = InterruptedSearch(tab: tab, filter: filter)
       }
       return false
     }
-    updateTabs { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
-    if isUnchanged { throw InputRefusal(Self.unchangedSearchReason) }
-    return true
+    if window == nil {
+      updateTabs { $0.tabs[$0.tab].setSearchFilter(filter, in: $1.scene) }
+    } else if window?.setSearchFilter(filter, after: key) == false {
+      return false
+    }
+    guard filter == before, activeFilter == before else { return true }
+    throw InputRefusal(before.isEmpty ? Self.emptySearchReason : "the search text ends here")
   }
 
-  private static let unchangedSearchReason: String = "the search text ends here"
+  static let emptySearchReason: String = "the search is empty"
 
-  /// Returns whether a capital is search text instead of a shortcut.
+  /// Returns whether a key that could edit the search keeps its usual meaning.
+  func isShortcutInSearch(_ key: Key) -> Bool {
+    guard let filter = activeFilter else { return false }
+    // If the user has rebound a letter key to Up or Down, that key moves the selection instead of
+    // starting a search.
+    if filter.isEmpty, [.up, .down].contains(keys.defaultKey(key)) { return true }
+    // The user's own binding of a Ctrl key comes before its use for editing.
+    if case .control = key { return key != .control("u") && keys.isRebound(key) }
+    guard case .character(let character) = key else { return false }
+    let action: Action? = keys.action(for: key, on: tab)
+    if character.isUppercase { return tabTakesKeys && isShortcut(action, byCapitalIn: filter) }
+    if character.isLetter || character.isNumber { return false }
+    // The What if menu's footer offers the prompt's key. On a tab, a search begins with a word.
+    if action == .openCommandPrompt { return tabTakesKeys || window is WhatIfWindow }
+    return tabTakesKeys && filter.isEmpty
+  }
+
+  /// Returns whether a capital performs its action on a tab with a search, instead of being typed.
   ///
   /// A question cannot start with a capital that switches tabs. `M`, as in `MAC`, is an exception,
   /// because a list of demos has no message to inspect.
-  func typesCapital(_ key: Key) -> Bool {
-    guard let filter = activeFilter else { return false }
-    return switch keys.action(for: key, on: tab) {
+  private func isShortcut(_ action: Action?, byCapitalIn filter: SearchFilter) -> Bool {
+    switch action {
     // These would move the run at the first letter of a word such as "Prepare" or "One".
-    case .runFromStart, .outcome: true
-    case _ where !filter.acceptsSentences: false
-    case .showTab(let tab): !filter.isEmpty || tab == .message
-    case .exercises: !filter.isEmpty
-    default: true
+    case .runFromStart, .outcome: false
+    case .showTab(let tab): !filter.acceptsSentences || filter.isEmpty && tab != .message
+    case .exercises: filter.isEmpty
+    // The Rules tab offers it after a rule has been found and disabled.
+    case .undo: !filter.acceptsSentences && (filter.isEmpty || hasSomethingToUndo)
+    default: !filter.acceptsSentences && filter.isEmpty
     }
   }
 

@@ -29,6 +29,7 @@ extension Model {
     var isHandled: Bool = false
     let effect = try withContext { isHandled = $0.offerToWindowOrOutcome(key, &$1) }
     if isHandled { return effect }
+    if windowKeeps(key) { throw InputRefusal("this key does nothing here; Esc closes the window") }
     guard let action = keys.action(for: key, on: tab) else {
       throw InputRefusal(message(forUnbound: key))
     }
@@ -38,6 +39,9 @@ extension Model {
     }
     return .none
   }
+
+  /// Returns whether a key could be meant for the open window's text, and so must not act behind it.
+  func windowKeeps(_ key: Key) -> Bool { key.isForText && (window?.takesText ?? false) }
 
   /// Performs the action of a key or a click, after closing a window that has no use for it.
   mutating func performClosingWindow(_ action: Action) throws(InputRefusal) -> UpdateEffect {

@@ -9,11 +9,8 @@ extension Model {
     guard !isPromptOpen, keys.action(for: key, on: tab) == action, hasEffect(action, scene) else {
       return false
     }
-    if activeFilter?.applying(key) != nil {
-      guard case .character(let character) = key, character.isUppercase, tabTakesKeys,
-        !typesCapital(key)
-      else { return false }
-    }
+    if activeFilter?.applying(key) != nil, !isShortcutInSearch(key) { return false }
+    if windowKeeps(key) { return false }
     if tabTakesKeys { return !beginsAnswer(key) }
     var copy = self
     var context: ActionContext = ActionContext(scene)

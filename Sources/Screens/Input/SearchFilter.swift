@@ -6,7 +6,7 @@ package struct SearchFilter: Hashable, Sendable {
   private var editor: LineEditor
   var text: String { editor.text }
 
-  /// Whether the text may be a whole question, with capitals and punctuation.
+  /// Whether the text may be a whole question, which is longer and has capitals.
   var acceptsSentences: Bool
   private var maxLength: Int { acceptsSentences ? 200 : 40 }
 
@@ -18,17 +18,14 @@ package struct SearchFilter: Hashable, Sendable {
 
   /// Returns the filter as edited by a key press, or nil if that key does not edit the filter.
   ///
-  /// While the filter is empty, Space, punctuation and the editing keys remain shortcuts.
+  /// While the filter is empty, it has no use for the editing keys, and ignores a space.
   func applying(_ key: Key) -> SearchFilter? {
     var filter: SearchFilter = self
     guard case .character(let character) = key else {
       return !isEmpty && filter.editor.edit(with: key) ? filter : nil
     }
-    guard
-      character.isLetter || character.isNumber
-        || !isEmpty && (acceptsSentences ? " -.,+=?'’()/%<>*|;#&_!→\"" : " -.").contains(character)
-    else { return nil }
-    if text.count < maxLength { filter.editor.insert(character) }
+    let isLeadingSpace: Bool = isEmpty && character == " "
+    if text.count < maxLength, !isLeadingSpace { filter.editor.insert(character) }
     return filter
   }
 

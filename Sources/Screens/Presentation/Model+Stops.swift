@@ -73,14 +73,10 @@ extension Model {
 
   /// Does the job of Backspace.
   mutating func goToPreviousStopOrListFaults() throws(InputRefusal) -> UpdateEffect {
-    if window?.search == nil {
-      if let stopMove = stopMove(for: .backspace) { return try move(stopMove) }
-      // An answer has no stops while the cluster runs through it.
-      if presentation.answer != nil { return try moveToStopOrStep(isForwards: false) }
-    }
-    if let activeFilter, activeFilter.isEmpty {
-      throw InputRefusal("the search is empty")
-    }
+    if let stopMove = stopMove(for: .backspace) { return try move(stopMove) }
+    // An answer has no stops while the cluster runs through it.
+    if presentation.answer != nil { return try moveToStopOrStep(isForwards: false) }
+    if let activeFilter, activeFilter.isEmpty { throw InputRefusal(Self.emptySearchReason) }
     if case .nextCommand? = undoTarget { return try undo() }
     try listFaults()
     return .none

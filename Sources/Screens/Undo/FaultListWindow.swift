@@ -17,10 +17,6 @@ struct FaultListWindow: ListWindow {
   /// The index of the selected fault in `matchingItems`.
   var selectedItemIndex: Int = 0
   var filter: SearchFilter = SearchFilter()
-  /// Whether the user has typed.
-  ///
-  /// If so, one Backspace too many must not remove a fault.
-  var hasSearched: Bool = false
 
   /// The search text that the user has typed; never nil, because this window is always searchable.
   var search: SearchFilter? { filter }
@@ -34,18 +30,14 @@ struct FaultListWindow: ListWindow {
 
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
     if filter.text != self.filter.text { selectedItemIndex = 0 }
-    (self.filter, hasSearched) = (filter, true)
+    self.filter = filter
     return true
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     if moveSelection(key, among: matchingItems.count, &context) { return true }
-    guard key == .enter || key == .backspace else { return false }
-    if key == .backspace, hasSearched {
-      context.showError("the search is empty")
-    } else {
-      chooseSelectedItem(&context)
-    }
+    guard key == .enter else { return false }
+    chooseSelectedItem(&context)
     return true
   }
 

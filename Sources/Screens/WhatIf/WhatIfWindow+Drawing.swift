@@ -130,10 +130,12 @@ extension WhatIfWindow {
   private func fieldSpan(_ value: String, for field: Field, isFocused: Bool, _ scene: Scene)
     -> FieldSpan
   {
+    let isRefused: Bool = isFocused && typing.problem != nil
+    let value: String = isRefused ? typing.entry.text.escapingControlCharacters : value
     let shown =
       isFocused
       ? text(scene.glyphs.arrowLeft) + value + text(scene.glyphs.arrowRight) : "[\(value)]"
-    return FieldSpan(span: Span(shown, Style(.key)), field: field)
+    return FieldSpan(span: Span(shown, isRefused ? .fault : Style(.key)), field: field)
   }
 
   /// Returns the fields below the list, with as many in each row as fit.
@@ -186,7 +188,9 @@ extension WhatIfWindow {
     }
     let plan = editor.plan
     var lines = detailFieldRows(width, scene).map { $0.map(\.span) }
-    if let problem = plan.problem {
+    if let problem = typing.problem {
+      lines.append([Span(problem.escapingControlCharacters, .fault)])
+    } else if let problem = plan.problem {
       lines.append([Span("unavailable: \(problem)".escapingControlCharacters, .fault)])
     } else {
       lines.append(commandLine(plan))

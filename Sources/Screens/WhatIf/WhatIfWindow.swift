@@ -23,7 +23,7 @@ struct WhatIfWindow: ListWindow {
   /// The field that the user has moved to or changed.
   private(set) var chosenField: Field?
   /// What has been typed into that field.
-  private var entry: FieldEntry = FieldEntry()
+  private(set) var typing: FieldTyping = FieldTyping()
   /// Whether Enter has asked "Did you mean …?" about the selected item, so that the next Enter applies it.
   private(set) var isAwaitingConfirmation: Bool = false
   private let selection: SelectedItem
@@ -103,10 +103,14 @@ struct WhatIfWindow: ListWindow {
     return editor?.digitMeaning(in: field).map { (field, $0) }
   }
 
+  /// A letter begins a search, but once a value has begun, every character belongs to it.
   private func isForField(_ key: Key) -> Bool {
-    guard let meaning = fieldForDigits?.meaning else { return false }
-    guard case .character(let character) = key else { return key == .backspace && !entry.isEmpty }
-    return entry.accepts(character, as: meaning)
+    guard fieldForDigits != nil else { return false }
+    guard case .character(let character) = key else { return key == .backspace && !typing.isEmpty }
+    if character == ":" { return false }
+    let beginsValue: Bool =
+      character.isNumber || chosenField != nil && !character.isLetter && character != " "
+    return beginsValue || !typing.isEmpty
   }
 
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
@@ -180,7 +184,7 @@ struct WhatIfWindow: ListWindow {
 
   private mutating func focus(on field: Field?) {
     chosenField = field
-    entry = FieldEntry()
+    typing = FieldTyping()
     isAwaitingConfirmation = false
   }
 
@@ -190,11 +194,13 @@ struct WhatIfWindow: ListWindow {
       set(group, isOpen: key == .right, &context)
       return true
     }
+    if let problem = typing.problem, [.tab, .backTab, .character(":")].contains(key) {
+      context.showError(problem)
+      return true
+    }
     switch key {
     case _ where isForField(key): typeIntoField(key, &context)
-    case .character(let character)
-    where character.isNumber || leadingDigit != nil && " %.,<>-".contains(character):
-      type(character, &context)
+    case .character(let digit) where digit.isNumber: type(digit, &context)
     case .left, .right: change(field, by: key == .left ? -1 : 1, &context)
     case .tab where hasOtherField:
       focus(on: fields.drop { $0 != field }.dropFirst().first ?? fields.first)
@@ -220,7 +226,9 @@ struct WhatIfWindow: ListWindow {
 
   mutating func chooseSelectedItem(_ context: inout ActionContext) {
     leadingDigit = nil
-    if case .toggle(let group) = selectedItem?.effect {
+    if let problem = typing.problem {
+      context.showError(problem)
+    } else if case .toggle(let group) = selectedItem?.effect {
       set(group, isOpen: !listing.openGroups.contains(group), &context)
     } else if needsConfirmation {
       isAwaitingConfirmation = true
@@ -264,7 +272,7 @@ struct WhatIfWindow: ListWindow {
       }
       if filter.isEmpty { leadingDigit = (String(character), subject) }
       subject = MenuCatalogue.Subject(replica: ReplicaID(index), isNamed: true)
-    } else if character.isNumber || leadingDigit != nil {
+    } else {
       let before: String = leadingDigit?.text ?? (filter.isEmpty ? "" : filter.text + " ")
       filter = SearchFilter(before + String(character), acceptsSentences: true)
       subject = leadingDigit.take()?.earlierSubject ?? subject
@@ -274,16 +282,18 @@ struct WhatIfWindow: ListWindow {
   }
 
   private mutating func typeIntoField(_ key: Key, _ context: inout ActionContext) {
-    guard let field = fieldForDigits?.field else { return }
+    guard let field = fieldForDigits?.field, var edited = editor else { return }
     chosenField = .item(field)
     isAwaitingConfirmation = false
-    var typed = entry
-    if case .character(let character) = key { typed.append(character) } else { typed.removeLast() }
-    do throws(CommandError) {
-      if !typed.isEmpty { try editor?.enter(typed, into: field) }
-      entry = typed
-      keepEdits()
-    } catch { context.showError(error.description) }
+    if case .character(let character) = key {
+      guard typing.append(character, to: field, of: &edited) else {
+        return context.showError("the field is full")
+      }
+    } else {
+      typing.removeLast(from: &edited)
+    }
+    editor = edited
+    keepEdits()
   }
 
   mutating func change(_ field: Field?, by distance: Int, _ context: inout ActionContext) {

@@ -12,7 +12,7 @@ struct ActionsMenu: ListWindow {
   /// The text that filters the menu; nil until the user presses `/`.
   ///
   /// While it is nil, key presses act as the actions' shortcuts.
-  private var filter: SearchFilter?
+  private(set) var search: SearchFilter?
   private var selectedItemName: String
   private var offeredActions: [OfferedAction]
   let receivesRawKeys: Bool = true
@@ -33,13 +33,13 @@ struct ActionsMenu: ListWindow {
     return offers.filter { model.isWithinTaskLimits($0.action, offers: offers) }
   }
 
-  /// Returns the actions that are currently possible and match the text in `filter`, each once.
+  /// Returns the actions that are currently possible and match the text in `search`, each once.
   func availableActions(in world: World) -> [OfferedAction] {
     var actions: [OfferedAction] = []
     for offer in offeredActions where offer.commands.first.flatMap(world.validationError) == nil {
       if !actions.contains(where: offer.sharesMenuLine) { actions.append(offer) }
     }
-    return filter?.rankedMatches(actions, name: \.title) {
+    return search?.rankedMatches(actions, name: \.title) {
       $0.commands.map(\.text).joined(separator: " ")
     }
       ?? actions
@@ -50,19 +50,24 @@ struct ActionsMenu: ListWindow {
     chooseSelectedItem(&context)
   }
 
+  mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool {
+    if filter.text != search?.text { selectedItemIndex = 0 }
+    search = filter
+    return true
+  }
+
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let keys: KeyMap = context.scene.keys
-    if let newFilter = filter?.applying(key)
-      ?? (filter == nil && key == .character("/") ? SearchFilter() : nil)
-    {
-      if newFilter.text != filter?.text { selectedItemIndex = 0 }
-      filter = newFilter
+    if search == nil, key == .character("/") {
+      search = SearchFilter()
+      selectedItemIndex = 0
     } else if keys.defaultKey(key) == .enter {
       chooseSelectedItem(&context)
     } else if !moveSelection(
       keys.defaultKey(key), among: availableActions(in: context.world).count, &context)
     {
-      guard let action = keys.action(for: key, on: context.cursor.tab),
+      guard search == nil || !key.isForText,
+        let action = keys.action(for: key, on: context.cursor.tab),
         offeredActions.contains(where: { $0.action == action })
       else { return false }
       context.request(.closeWindow, .action(action))
@@ -91,7 +96,7 @@ struct ActionsMenu: ListWindow {
     let name: String =
       selectedItemName.sentenceCased + (scene.selectedCell.map { " at \($0.label)" } ?? "")
     return ListContent(
-      title: filter?.title(name, scene.glyphs) ?? WindowTitle(name),
+      title: search?.title(name, scene.glyphs) ?? WindowTitle(name),
       lines: menuActions.indices.map {
         ListContent.Line(
           spans: [

@@ -22,6 +22,8 @@ protocol Window: Sendable {
   var receivesRawKeys: Bool { get }
   /// Whether the window takes any character as text, in any script.
   var isEditingFreeText: Bool { get }
+  /// Whether the user can type into the window, which then keeps every key that could be text.
+  var takesText: Bool { get }
   /// The search text that filters the window's list.
   ///
   /// The value is nil if the window treats typed letters as shortcuts instead.
@@ -53,6 +55,7 @@ extension Window {
   var showsCurrentStep: Bool { false }
   var receivesRawKeys: Bool { false }
   var isEditingFreeText: Bool { false }
+  var takesText: Bool { search != nil || isEditingFreeText }
   var search: SearchFilter? { nil }
   mutating func setSearchFilter(_ filter: SearchFilter, after key: Key) -> Bool { false }
   func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [] }
@@ -70,8 +73,6 @@ extension Window {
       .chooseVariableToWatch, .invariants:
       true
     case .undo: showsCurrentStep
-    // One Backspace too many in a search must not lead to the removal of a fault.
-    case .goBackInLesson where search != nil: true
     case .selectReplica, .nextPane, .previousPane: showsSelectedReplica
     case .forward, .back, .stepToSignificantEvent, .goToStart, .goToEnd, .pageUpOrDown, .next,
       .previous,

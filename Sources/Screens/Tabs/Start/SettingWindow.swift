@@ -62,7 +62,7 @@ struct SettingWindow: ListWindow {
   }
 
   /// Whether the user may type a value other than the suggested ones.
-  var acceptsTypedValue: Bool { if case .cluster = editedSetting { true } else { false } }
+  var takesText: Bool { if case .cluster = editedSetting { true } else { false } }
 
   /// Returns the suggested or typed value on the given line; nil if the user has yet to type it.
   func value(onLine line: Int) -> String? {
@@ -104,7 +104,7 @@ struct SettingWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let lastLineIndex = suggestedValues.count - (acceptsTypedValue ? 0 : 1)
+    let lastLineIndex = suggestedValues.count - (takesText ? 0 : 1)
     let isTyping: Bool = selectedItemIndex == lastLineIndex || key == .backspace
     if isTyping, !typedValue.isEmpty, typedValue.edit(with: key) { return true }
     switch key {
@@ -112,10 +112,10 @@ struct SettingWindow: ListWindow {
       return moveSelection(key, among: lastLineIndex + 1, &context)
     case .enter:
       chooseSelectedItem(&context)
-    case .backspace where acceptsTypedValue:
+    case .backspace where takesText:
       if selectedItemIndex == 0 { context.showError("nothing has been typed") }
       selectedItemIndex = 0
-    case .character(let character) where isValueCharacter(character):
+    case .character(let character) where takesText:
       guard typedValue.text.count < SettingWindow.maxTypedLength else {
         context.showError("a value has at most \(SettingWindow.maxTypedLength) characters")
         return true
@@ -125,17 +125,6 @@ struct SettingWindow: ListWindow {
     default: return false
     }
     return true
-  }
-
-  /// Returns whether a pressed key should be appended to the value being typed.
-  ///
-  /// A value must start with a digit or with the first letter of a suggested value.
-  private func isValueCharacter(_ character: Character) -> Bool {
-    guard acceptsTypedValue, character.isASCII else { return false }
-    if character.isNumber || !typedValue.isEmpty {
-      return character.isNumber || character.isLetter || character == "." || character == "-"
-    }
-    return character.isLetter && suggestedValues.contains { $0.text.hasPrefix(String(character)) }
   }
 
   /// Applies the value on the selected line, or shows why it is invalid.
@@ -166,7 +155,7 @@ struct SettingWindow: ListWindow {
     for (index, value) in suggestedValues.enumerated() {
       lines.append(.init(spans: line(value, width, in: scene), itemIndex: index))
     }
-    if acceptsTypedValue {
+    if takesText {
       let typedSpans: [Span] = typedValue.spans(
         columns: Self.maxTypedLength + 1, scene.glyphs, style: Style(.key))
       lines.append(
@@ -177,7 +166,7 @@ struct SettingWindow: ListWindow {
     return ListContent(
       title: WindowTitle(name), lines: lines, selectedIndex: selectedItemIndex,
       detail: explanationLines(in: scene),
-      keyHints: acceptsTypedValue
+      keyHints: takesText
         ? "Enter: select  Esc: close  or type a value" : "Enter: select  Esc: close")
   }
 
