@@ -77,10 +77,7 @@ package struct ScenarioParser: Sendable {
 
   private mutating func incrementCommandCount(line: Int) throws(LanguageError) {
     commandCount += 1
-    guard commandCount > TextLimits.maxCommandCount else { return }
-    throw LanguageError(
-      line: line, column: 1, problem: "the file has too many commands",
-      expected: "at most \(TextLimits.maxCommandCount / 1_000_000) million")
+    if commandCount > TextLimits.maxCommandCount { throw .tooManyCommands(line: line) }
   }
 
   /// Reads a line that comes before the saved session; returns false if it is blank or a comment.

@@ -15,6 +15,7 @@ package struct DecodedText: Sendable {
   package init(text: String) { (self.text, isUTF8, encodingWarning) = (text, true, nil) }
 
   package init(_ bytes: [UInt8]) throws(TextProblem) {
+    if let line = TextLimits.lineOfExcessCommand(in: bytes) { throw .tooManyCommands(line: line) }
     var reader: TextReader = TextReader()
     var output: [UInt8] = []
     var offset: Int = 0

@@ -5,6 +5,7 @@ package enum TextProblem: Error, Hashable, Sendable, CustomStringConvertible {
   case binary
   case lineTooLong(line: Int, limit: Int)
   case tooManyLines(limit: Int)
+  case tooManyCommands(line: Int)
 
   package var description: String {
     switch self {
@@ -15,6 +16,7 @@ package enum TextProblem: Error, Hashable, Sendable, CustomStringConvertible {
       "line \(line): the line is too long; expected at most \(limit / 1_000_000) MB"
     case .tooManyLines(let limit):
       "the file has too many lines; expected at most \(limit / 1_000_000) million"
+    case .tooManyCommands(let line): LanguageError.tooManyCommands(line: line).description
     }
   }
 }

@@ -130,6 +130,11 @@ import Testing
       "(echo 'session 1 \"0.1\"'; yes heal | head -n 1000001)", "run /dev/stdin",
       "too many commands"
     ),
+    // The parser would stop at the first line.
+    (
+      "(echo 'world n=0'; yes heal | head -n 1000010)", "run /dev/stdin",
+      "line 1000002, column 1: the file has too many commands"
+    ),
     ("yes | tr -d '\\n'", "--plain", "standard input: line 1: the line is too long"),
   ])
   func `oversized input is refused`(inputCommand: String, arguments: String, expectedError: String)
