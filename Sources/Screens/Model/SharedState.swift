@@ -76,6 +76,9 @@ extension SharedState {
       == true
   }
 
+  /// Whether a wait's remedy may be shown; it could be the solution, even on the way to a task.
+  var showsRemedies: Bool { lesson?.taskStopIndex == nil || hasSolvedTask }
+
   /// Whether the open lesson or exercise is showing a graded task that the user has solved.
   var hasSolvedTask: Bool {
     lesson?.assignmentProgress.map { $0.attempt.assignment.isGraded && $0.attempt.isSolved } == true
