@@ -1,6 +1,6 @@
 internal import Language
 internal import PBFT
-internal import Simulation
+package import Simulation
 
 /// The characters that have been typed into a field, such as `2`, `0.5` or `300ms`.
 package struct FieldEntry: Hashable, Sendable {
@@ -14,11 +14,9 @@ package struct FieldEntry: Hashable, Sendable {
 
   package var isEmpty: Bool { text.isEmpty }
 
-  /// Adds a character; returns false if the entry is full.
-  package mutating func append(_ character: Character) -> Bool {
-    guard text.count < Self.maxLength else { return false }
+  package mutating func append(_ character: Character) throws(CommandError) {
+    guard text.count < Self.maxLength else { throw CommandError("the field is full") }
     text.append(character)
-    return true
   }
 
   /// Reads two digits as one number only in a cluster that has such a replica.

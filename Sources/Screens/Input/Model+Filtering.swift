@@ -57,8 +57,7 @@ extension Model {
     if character.isUppercase { return tabTakesKeys && isShortcut(action, byCapitalIn: filter) }
     if character.isLetter || character.isNumber { return false }
     // The What if menu's footer offers the prompt's key. On a tab, a search begins with a word.
-    if action == .openCommandPrompt { return tabTakesKeys || window is WhatIfWindow }
-    return tabTakesKeys && filter.isEmpty
+    return tabTakesKeys ? filter.isEmpty : action == .openCommandPrompt && window is WhatIfWindow
   }
 
   /// Returns whether a capital performs its action on a tab with a search, instead of being typed.

@@ -70,7 +70,10 @@ extension Model {
     }
     let currentIndex = inFlight.firstIndex { $0.id == cursor.selectedMessageID }
     let newIndex = cursor.focus == .messages ? (currentIndex ?? 0) + distance : currentIndex ?? 0
-    cursor.select(messageID: inFlight[min(max(newIndex, 0), inFlight.count - 1)].id)
+    guard inFlight.indices.contains(newIndex) else {
+      throw InputRefusal("this is the \(distance < 0 ? "first" : "last") message")
+    }
+    cursor.select(messageID: inFlight[newIndex].id)
   }
 
   /// Opens the Message tab on the message with the given ID, or on the selected message if `id` is

@@ -10,24 +10,27 @@ struct FieldTyping: Sendable {
 
   var isEmpty: Bool { entry.isEmpty }
 
-  /// Types a character; returns false if the field is full.
+  /// Types a character.
+  ///
+  /// - Throws: `CommandError` if the field is full, or takes a replica and the character gives none.
+  ///   Each digit for a replica is a value of its own, so nothing has to be corrected then.
   mutating func append(
     _ character: Character, to field: QuestionField, of editor: inout QuestionEditor
-  )
-    -> Bool
-  {
+  ) throws(CommandError) {
     let before = (entry, problem, editor)
-    guard entry.append(character) else { return false }
-    earlier.append(before)
+    var longer: FieldEntry = entry
+    try longer.append(character)
     do throws(CommandError) {
-      try editor.enter(entry, into: field)
+      try editor.enter(longer, into: field)
       problem = nil
     } catch {
+      if editor.digitMeaning(in: field) == .replica { throw error }
       problem = error.description
-      // The `1` of `1,5` must not stay as the value. Each digit for a replica is a value of its own.
-      if editor.digitMeaning(in: field) != .replica { editor = earlier[0].editor }
+      // The `1` of `1,5` must not stay as the value.
+      editor = earlier.first?.editor ?? editor
     }
-    return true
+    entry = longer
+    earlier.append(before)
   }
 
   mutating func removeLast(from editor: inout QuestionEditor) {

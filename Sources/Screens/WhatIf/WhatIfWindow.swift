@@ -286,8 +286,8 @@ struct WhatIfWindow: ListWindow {
     chosenField = .item(field)
     isAwaitingConfirmation = false
     if case .character(let character) = key {
-      guard typing.append(character, to: field, of: &edited) else {
-        return context.showError("the field is full")
+      do throws(CommandError) { try typing.append(character, to: field, of: &edited) } catch {
+        return context.showError(error.description)
       }
     } else {
       typing.removeLast(from: &edited)

@@ -27,7 +27,7 @@ import Testing
     #expect(Tab.allCases.allSatisfy { preferences.keys.action(for: key, on: $0) == .crash })
   }
 
-  @Test(arguments: ["c bksp enter", "c bksp bksp", "c left bksp"])
+  @Test(arguments: ["c bksp enter", "c left bksp"])
   func `a Mac's delete key takes a fault back`(keys: String) throws {
     var driver = try ScreenDriver()
     driver.pressKeys(keys)

@@ -364,6 +364,10 @@ import Testing
     driver.press(.escape)
     driver.type(":reset")
     #expect(driver.press(.enter) == .open("demos/exercises/01-one.pbft"))
+    #expect(driver.model.scenarioLibrary.solvedExercises.fewestCommands == ["01-one": 2])
+    driver.press(.character("E"), .up)
+    driver.type(":reset")
+    driver.press(.enter)
     #expect(driver.model.scenarioLibrary.solvedExercises.fewestCommands.isEmpty)
   }
 

@@ -46,7 +46,8 @@ import Testing
     #expect(driver.plannedLines == "lose COMMIT *>* 2%")
     try driver.ask("00")
     #expect(
-      driver.plannedLines == "lose COMMIT *>* 20%" && driver.shows("200% is not a valid share"))
+      driver.plannedLines == "lose COMMIT *>* 5%" && driver.shows("200% is not a valid share"))
+    driver.press(.backspace)
     try driver.focus(on: .field(.messages(.sender)))
     try driver.ask("7")
     #expect(driver.plannedLines == "lose COMMIT *>* 20%" && driver.shows("there is no replica R7"))
