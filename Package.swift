@@ -232,8 +232,8 @@ let package = Package(
     .testTarget(
       name: "ProgramTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Scenarios", "Questions", "Cells", "Screens", "Terminal",
-        "SeedSupport", "TmuxSupport", "pbftscope", argumentParser,
+        "PBFT", "Simulation", "Language", "Scenarios", "Teaching", "Questions", "Cells", "Screens",
+        "Terminal", "SeedSupport", "TmuxSupport", "pbftscope", argumentParser,
       ],
       swiftSettings: cold),
     .testTarget(

@@ -40,10 +40,11 @@ struct HeadlessProgram {
     return effect
   }
 
-  /// A line feed is Enter, ␛ is Esc, ® is Ctrl-R and ⌫ is Backspace.
+  /// A line feed is Enter, ␛ is Esc, ® is Ctrl-R, ⌫ is Backspace and ⇥ is Tab.
   static func key(for character: Character) -> Key {
     let named: [Character: Key] = [
       "\n": .enter, "␛": .escape, "®": .control("r"), "⌫": .backspace, "↓": .down, "↑": .up,
+      "⇥": .tab,
     ]
     return named[character] ?? .character(character)
   }

@@ -15,7 +15,7 @@ package enum ClassroomCommand: Hashable, Sendable {
   case hint
   /// `solution`: shows the shortest known solution of a task that the student has solved.
   case solution
-  /// `reset`: restarts the exercise and marks it as unsolved.
+  /// `reset`: restarts the exercise, or marks the one selected on the Start tab as unsolved.
   case reset
   /// `continue`: resumes the lesson after the user has left it to experiment.
   case continueLesson
@@ -50,7 +50,7 @@ package enum ClassroomCommand: Hashable, Sendable {
     Record(
       "solution", help: "show the shortest known solution of a solved task", after: "heal;run 2s"
     ) { .solution },
-    Record("reset", help: "start again; an exercise is also marked as unsolved") { .reset },
+    Record("reset", help: "start again; on the Start tab, mark an exercise as unsolved") { .reset },
     Record("continue", help: "leave free play and continue the lesson") { .continueLesson },
   ]
 

@@ -67,11 +67,13 @@ package struct Score: Sendable {
 }
 
 extension Attempt {
-  /// A phrase such as "3 of 5 points before `crash R0`".
+  /// A phrase such as "3 of 5 points for the commands before `crash R0`".
   package var pointsText: String {
     let maxPoints: Int = assignment.goals.reduce(0) { $0 + $1.points }
     var text: String = "\(points) of \(pluralised(maxPoints, "point"))"
-    if let command = restrictionViolation?.command { text += " before `\(command.text)`" }
+    if let command = restrictionViolation?.command {
+      text += " for the commands before `\(command.text)`"
+    }
     if let lastCountedStep { text += ", without the commands after step \(lastCountedStep)" }
     return text
   }

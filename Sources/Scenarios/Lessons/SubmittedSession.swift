@@ -38,7 +38,7 @@ package struct SubmittedSession: Sendable {
   private var taskStart: Moment?
   /// What is wrong with the submission, if anything.
   ///
-  /// Either a line could not be read, or the session does not include the start of the task.
+  /// Either a line could not be read, or the saved timeline does not include the start of the task.
   package private(set) var problem: LanguageError?
 
   /// The maximum size in bytes of the scenario text that precedes the `session` line.
@@ -78,10 +78,12 @@ package struct SubmittedSession: Sendable {
       }
     } catch { problem = error }
     taskStart = findTaskStart()
-    if taskStart == nil, problem == nil {
+    let hasTask: Bool =
+      taskStart.flatMap { tree.recordedActions(on: tree.position.branch, after: $0) } != nil
+    if !hasTask, problem == nil {
       problem = LanguageError(
         line: headerLineNumber, column: 1,
-        problem: "in this session, the task has not started; "
+        problem: "the session was saved on a branch where the task has not started; "
           + "start the exercise with Space (Enter in plain mode), solve it, and save again")
     }
   }

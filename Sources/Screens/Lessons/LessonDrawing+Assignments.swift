@@ -75,8 +75,8 @@ extension LessonDrawing {
   /// The text says that the assignment is solved, that the user broke one of its rules, or why the
   /// simulation is stuck. In other cases the text is empty.
   private func statusSpans(_ attempt: Attempt) -> [Span] {
-    let points: String = attempt.assignment.isGraded ? "; \(attempt.pointsText)" : ""
-    let violation: String? = attempt.restrictionViolation.map { $0.text + points }
+    let points: String = attempt.assignment.isGraded ? "\(attempt.pointsText); " : ""
+    let violation: String? = attempt.restrictionViolation.map { points + $0.text }
     if attempt.isSolved {
       let next: String? = scene.lesson?.isOver == false ? scene.hint(.nextLessonStop) : nil
       let text: String = ["solved", violation, next].compactMap(\.self).joined(separator: "; ")

@@ -44,16 +44,16 @@ extension Model {
   /// Does nothing if the attempt is not graded.
   mutating func recordSolvedTask(_ attempt: Attempt) {
     guard attempt.assignment.isGraded else { return }
-    recordSolution(attempt)
+    recordSolution(commands: attempt.commands.count)
     notice = Notice(
       "solved with \(pluralised(attempt.commands.count, "command")) (\(shortestSolutionText(attempt.assignment)))"
         + overallProgressSuffix)
   }
 
-  mutating func recordSolution(_ attempt: Attempt) {
+  /// Marks the open exercise as solved.
+  package mutating func recordSolution(commands count: Int) {
     guard let openExercise else { return }
-    scenarioLibrary.solvedExercises.recordSolution(
-      openExercise.name, commands: attempt.commands.count)
+    scenarioLibrary.solvedExercises.recordSolution(openExercise.name, commands: count)
   }
 
   /// Text to append to a status message, saying how many exercises are solved; empty until the
@@ -86,21 +86,18 @@ extension Model {
     notice = Notice(attempt.assignment.solution.map(\.text).joined(separator: "; "), .lasting)
   }
 
-  /// Marks the open exercise as unsolved and restarts it.
-  ///
-  /// On the Start tab, marks the selected exercise as unsolved without opening it.
+  /// Restarts the current run or, on the Start tab, marks the selected exercise as unsolved.
   mutating func resetExercise() throws(InputRefusal) -> UpdateEffect {
-    guard let exercise = tab == .start ? selectedExercise : openExercise else {
-      // Outside an exercise, `reset` restarts the current run.
-      if tab != .start { return execute(FileCommand.openAgain) }
+    guard tab == .start else {
+      if playingPartID == nil, let openExercise { return .open(openExercise.path) }
+      return execute(FileCommand.openAgain)
+    }
+    guard let exercise = selectedExercise else {
       throw InputRefusal("no exercise is open; \(hint(.openDemo))")
     }
     scenarioLibrary.solvedExercises.markUnsolved(exercise.name)
-    if tab == .start {
-      notice = Notice("\(exercise.name) is now marked as unsolved")
-      return .none
-    }
-    return playingPartID == nil ? .open(exercise.path) : execute(FileCommand.openAgain)
+    notice = Notice("\(exercise.name) is now marked as unsolved")
+    return .none
   }
 
   /// Opens the Start tab and selects the next unsolved exercise, or the first exercise if all are

@@ -85,7 +85,7 @@ extension Model {
     if let gradedAttempt {
       let score = Score(of: gradedAttempt, onBranchOf: history)
       shown.taskVerdict = score.text(in: world)
-      if score.attempt.isSolved { recordSolution(score.attempt) }
+      if score.attempt.isSolved { recordSolution(commands: score.attempt.commands.count) }
     }
     presentation.open(shown)
     if let round = ShownRound(lastSince: startOfAnswer(askedAt: questionStep), in: history) {

@@ -121,7 +121,8 @@ extension Model {
       // confirm it.
       if notice?.repeatsEvent ?? false { notice = nil }
       let newStatus: String = assignmentStatusText
-      if notice == nil, newStatus != oldStatus, !newStatus.isEmpty { printLine("# \(newStatus)") }
+      let isWorthPrinting: Bool = notice == nil || gradedAttempt?.restrictionViolation != nil
+      if isWorthPrinting, newStatus != oldStatus, !newStatus.isEmpty { printLine("# \(newStatus)") }
       return effect
     }
   }

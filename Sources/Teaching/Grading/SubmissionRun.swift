@@ -68,7 +68,9 @@ struct SubmissionRun {
       commandsLeft -= 1
       // A forbidden command is not even tried, because it could take any time or memory.
       if let reason = attempt.assignment.rejectionReason(for: command, in: history.world) {
-        hasForbiddenCommand = true
+        // The prompt refuses an impossible command, so there it never ends an attempt.
+        isRefused = !command.isPlanned && history.world.validationError(for: command) != nil
+        hasForbiddenCommand = !isRefused
         return "`\(command.text)`: \(reason)"
       }
       return runStepByStep(ResumableOperation(command), command.text)

@@ -13,9 +13,11 @@ extension EventLoop {
         model, on: scenario, to: resolvedPath, mayReplace: overwritableFiles.contains(resolvedPath))
       overwritableFiles.record(resolvedPath)
       model.recordSaveOfSession()
+      let grade: Grade? = gradeOfSession
+      if let grade, grade.hasFullMarks { model.recordSolution(commands: grade.commandCount) }
       let clauses: [String?] = [
-        "saved: \(path), \(pluralised(model.history.stepCount, "step"))", remarkOnScore,
-        backupRemark,
+        "saved: \(path), \(pluralised(model.history.stepCount, "step"))",
+        grade.map(remark), backupRemark,
         "pbftscope \(shellQuoted(ScenarioName.argument(forFile: path))) opens it",
         remarkOnOtherParts,
       ]
@@ -26,10 +28,13 @@ extension EventLoop {
   }
 
   /// What `grade` gives the session, if that is an exercise.
-  private var remarkOnScore: String? {
+  private var gradeOfSession: Grade? {
     guard let exercise = try? Exercise(scenario) else { return nil }
     let text: String = SessionFile.text(of: model, on: scenario)
-    let grade: Grade = exercise.grade(Submission("", parsing: text, in: exercise.history.world))
+    return exercise.grade(Submission("", parsing: text, in: exercise.history.world))
+  }
+
+  private func remark(on grade: Grade) -> String {
     let branch: String =
       model.history.branches.count > 1 ? grade.branch.map { " on branch \($0)" } ?? "" : ""
     let problem: String = grade.submissionError.map { " (\($0.text))" } ?? ""

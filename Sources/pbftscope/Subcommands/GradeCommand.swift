@@ -10,9 +10,8 @@ struct GradeCommand: ParsableCommand {
     abstract: "Grade submissions for an exercise.",
     discussion: """
       A submission is a text file with one command on each line, or a saved session of the exercise, whose best \
-      branch counts. The commands count up to the first that the task forbids. Each \
-      submission runs in its own simulation, in parallel with the others. It can use only the commands that the \
-      exercise allows, and cannot read or write files.
+      branch counts. The commands count up to the first that the task forbids. Each submission runs in its own \
+      simulation, in parallel with the others, and cannot read or write files.
 
       Each student gets one result. An unpacked download from Canvas, Moodle, Blackboard or Brightspace is \
       recognised by its names; otherwise each file or subfolder is one student. The layout, the number of students \

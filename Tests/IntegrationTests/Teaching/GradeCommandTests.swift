@@ -119,9 +119,10 @@ import TmuxSupport
     for (file, name) in [
       ("anna", "anna"), ("anna.meier", "anna.meier"), ("bob/answer", "bob-answer"),
     ] {
+      let report = try scratch.run("grade \(Self.exercise) all/\(file).txt --seed-from \(name)")
+        .output
       #expect(
-        classReport.contains(
-          try scratch.run("grade \(Self.exercise) all/\(file).txt --seed-from \(name)").output))
+        classReport.contains(report[..<(try #require(report.range(of: "exercise: "))).lowerBound]))
     }
   }
 

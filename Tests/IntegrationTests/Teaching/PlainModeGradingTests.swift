@@ -26,7 +26,7 @@ import Testing
     ("01", "round;round;crash R3;outcome", false),
     ("01", "phase;phase;phase;phase;crash R3;outcome", false),
     ("01", "outcome;crash R3;outcome", false),
-    ("01", "crash R3;back;crash R2;outcome", false),
+    ("01", "crash R0;back;crash R2;outcome", false),
   ])
   func `they get full marks exactly if they solve the task there`(
     number: String, lines: String, solves: Bool

@@ -169,8 +169,8 @@ extension Exercise {
     var grade = exercise.grade("crash R1")
     grade.student = name
     #expect(
-      GradeReport(exerciseTitle: "e", grades: [grade]).text(.csv)
-        == "student,points,max_points,commands,file,problem,goal 1: =down,review\r\n\(expectedField),2,2,1,x,,2,\r\n"
+      GradeReport(exerciseTitle: "e", exerciseFile: "e.pbft", grades: [grade]).text(.csv)
+        == "student,points,max_points,commands,file,problem,goal 1: =down,review,branch,exercise\r\n\(expectedField),2,2,1,x,,2,,,e.pbft\r\n"
     )
   }
 }

@@ -251,21 +251,23 @@ import Testing
       let exercise = try Exercise(
         Exercise.partitionExerciseText.replacing("limit 1", with: "limit 2"))
       let grade = exercise.grade(text)
-      let report = GradeReport(exerciseTitle: "e", grades: [grade]).text(format)
+      let report = GradeReport(exerciseTitle: "e", exerciseFile: "e.pbft", grades: [grade]).text(
+        format)
       #expect(report.contains("marked for review: line 2: "), "\(report)")
       #expect(report.contains("recorded \(grade.points) points, but it could be 5"))
     }
     let certain = GradeReport(
-      exerciseTitle: "e", grades: [try Self.partition.get().grade("crash R9")])
+      exerciseTitle: "e", exerciseFile: "e.pbft",
+      grades: [try Self.partition.get().grade("crash R9")])
     #expect(!certain.text(format).contains("marked for review") && certain.reviewSummary == nil)
   }
 
-  @Test func `the mark is the last column, and the count ends the report`() throws {
+  @Test func `the mark follows the goals, and the count ends the report`() throws {
     let grades = try ["heal", "Neal\nheal", "jose\nheal"].map(Self.partition.get().grade)
-    let report = GradeReport(exerciseTitle: "e", grades: grades)
+    let report = GradeReport(exerciseTitle: "e", exerciseFile: "e.pbft", grades: grades)
     let header = report.text(.csv).prefix { !$0.isNewline }
     #expect(header.hasPrefix("student,points,max_points,commands,file,problem,goal 1"))
-    #expect(header.hasSuffix(",review"))
+    #expect(header.hasSuffix(",review,branch,exercise"))
     #expect(report.text(.text).hasSuffix("\n2 results are marked for review\n"))
     #expect(report.text(.json).contains(#/"marked_for_review": ?2/#))
   }

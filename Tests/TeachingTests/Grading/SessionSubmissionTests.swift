@@ -30,17 +30,17 @@ import Testing
     arguments: [
       (["heal", "run 5s"], 5, nil), (["heal"], 5, nil), (["run 3s", "step", "heal"], 5, nil),
       ([], 0, nil), (["crash R0", "back", "heal", "run 5s"], 5, nil),
-      (["heal", "run 5s", "goto 74", "crash R0"], 0, nil),
+      (["heal", "run 5s", "goto 74", "crash R0"], 5, nil),
       (["heal", "run 5s", "goto 74", "crash R0", "goto main"], 5, nil),
       (["crash R0", "back", "step", "crash R1", "back", "heal", "name last"], 5, nil),
-      (["heal", "back"], 0, "`heal` does not count"),
-      (["heal", "crash R0", "back"], 5, nil), (["heal", "run 5s", "goto 3"], 5, nil),
-      (["heal", "run 5s", "crash R0", "crash R1"], 5, nil),
+      (["heal", "back"], 5, nil),
+      (["heal", "crash R0", "back"], 5, "`crash R0`"), (["heal", "run 5s", "goto 3"], 5, nil),
+      (["heal", "run 5s", "crash R0", "crash R1"], 5, "`crash R0`: this is command 2"),
       (["crash R0", "heal"], 0, "this is command 2, but the limit is 1"),
       (["in pbft rule quorum off", "run 5s"], 0, "rules cannot be changed here"),
       (["goto 0", "request alice append x a", "run 1s"], 0, "the task has not started"),
     ] as [([String], Int, String?)])
-  func `a saved session is graded on the history branch that was current when it was saved`(
+  func `a saved session is graded on its best branch`(
     typedLines: [String], points: Int, problem: String?
   )
     throws
@@ -66,6 +66,26 @@ import Testing
     let text = try sessionText(
       typedLines, of: Exercise.partitionExerciseText.replacing(originalText, with: replacementText))
     #expect(try Exercise(Exercise.partitionExerciseText).grade(text).points == 0)
+  }
+
+  @Test func `a run that the student has gone back on also counts up to that step`() throws {
+    let text = "request alice get x\ntask \"t\"\ngoal R1 crashed and R2 executed 1"
+    let grade = try Exercise(text).grade(sessionText(["crash R1", "crash R2", "back"], of: text))
+    #expect(grade.hasFullMarks && grade.branch == "main up to step 2")
+  }
+
+  @Test func `a task with only goals to keep loses nothing by a later command`() throws {
+    let text = "request alice get x\ntask \"t\"\nkeep not R1 executed 1"
+    let grade = try Exercise(text).grade(
+      sessionText(["crash R1", "restart R1", "run 9s"], of: text))
+    #expect(grade.hasFullMarks)
+  }
+
+  @Test func `a session with more branches than can be tried is marked for review`() throws {
+    let text = "task \"t\"\ngoal R1 crashed"
+    let lines = (1...501).flatMap { ["delay R0>R1 \($0)ms", "back"] }
+    let grade = try Exercise(text).grade(sessionText(lines, of: text))
+    #expect(grade.review?.reason.contains("too many branches") == true)
   }
 
   @Test

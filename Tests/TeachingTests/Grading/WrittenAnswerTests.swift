@@ -29,7 +29,8 @@ import Testing
     #expect(grade.warnings.map(\.line) == skippedLines)
     for format in GradeReport.Format.allCases where format.includesWarnings {
       #expect(
-        GradeReport(exerciseTitle: "e", grades: [grade]).text(format).contains("skipped")
+        GradeReport(exerciseTitle: "e", exerciseFile: "e.pbft", grades: [grade]).text(format)
+          .contains("skipped")
           == !skippedLines.isEmpty)
     }
   }
