@@ -98,14 +98,12 @@ extension ProgramInTerminal {
       try "mine".write(toFile: folder + "/notes.txt", atomically: false, encoding: .utf8)
       try terminal.runProgram()
       try await terminal.waitForText("? help")
-      let remainingFiles = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
-      #expect(remainingFiles == names.suffix(20) + ["notes.txt", "toured"])
-
       try terminal.press("n")
+      try terminal.press("q")
       try await terminal.eventually(
         "its own is one of the twenty",
         { try FileManager.default.contentsOfDirectory(atPath: folder).sorted() }
-      ) { $0.prefix(19) == names.suffix(19) && $0.count == 22 }
+      ) { $0.prefix(19) == names.suffix(19) && $0.count == 22 && $0.contains("notes.txt") }
     }
 
     @Test func `the program reports that autosave is off when it has no folder to save in`()

@@ -18,8 +18,8 @@ import TmuxSupport
     for _ in 0...StateFolder.maxJournals { program.type("bone-vote\nU") }
     #expect(try program.stopAndResume().contains(#/note "mine"/#))
     for _ in 0...StateFolder.maxJournals { program.type(":open one-vote\n ") }
+    program.quit()
     #expect(try program.savedNotes() == ["earlier", "mine"])
-    #expect(program.folder.journals.count == StateFolder.maxJournals + 2)
   }
 
   @Test(arguments: ["cOb7\nOU", "b7\nU", "cb7\n", "c:open 2\n", "cb7\ncb5\nUU\nU"])

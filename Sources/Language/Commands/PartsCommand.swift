@@ -5,7 +5,7 @@ package enum PartsCommand: Hashable, Sendable {
   case rename(Int, String)
   case move(Int, to: Int)
   case delete(ClosedRange<Int>)
-  /// Reverses the latest renaming, move or deletion, or a reload that discarded edits.
+  /// Reverses the latest renaming, move or deletion.
   case undo
 
   private static let number: Operand<Int> = Operand("N") {

@@ -45,9 +45,12 @@ extension PartList {
   ///
   /// That is the nearest part with the same lines, or else with the same title, or else at its position.
   package func counterpart(of id: Int, in earlier: PartList) -> Entry? {
-    if let kept = entries.first(where: { $0.id == id && $0.isFromLecture }) { return kept }
-    let position: Int = earlier.index(of: id) ?? 0
     let old: Entry? = earlier[id: id]
+    // The user's version of a part leaves the lecture if the file has changed that part too.
+    if let kept = self[id: id], kept.isFromLecture || kept.isFromLecture == old?.isFromLecture {
+      return kept
+    }
+    let position: Int = earlier.index(of: id) ?? 0
     let nearest: [Entry] = entries.filter(\.isFromLecture).enumerated()
       .sorted { abs($0.offset - position) < abs($1.offset - position) }.map(\.element)
     let withSameLines: Entry? = nearest.first { $0.key == old?.key }

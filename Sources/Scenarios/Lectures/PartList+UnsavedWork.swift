@@ -32,21 +32,19 @@ extension PartList {
     return items.isEmpty ? nil : items.joinedAsList()
   }
 
-  /// Whether the user has ever changed one of the open lecture's parts, or their order.
-  package var isLectureEdited: Bool {
-    isLectureRearranged
-      || entries.contains {
-        $0.isFromLecture && ($0.authorship != .read || !$0.earlierVersions.isEmpty)
-      }
-  }
-
-  /// Returns whether the open lecture has edits that were never exported, and that another list lacks.
-  package func hasUnexportedEdits(missingFrom other: PartList) -> Bool {
-    if hasUnexportedOrder, !other.isLectureRearranged { return true }
+  /// Returns whether the open lecture has edits that were never exported, and that later lists lack.
+  package func hasUnexportedEdits(missingFrom later: [PartList]) -> Bool {
+    if hasUnexportedOrder, !later.contains(where: \.isLectureRearranged) { return true }
     return entries.contains { entry in
       entry.isFromLecture && entry.authorship == .unsaved && entry.exportPaths.isEmpty
-        && !other.entries.contains { $0.hasHad(entry.version) }
+        && !later.contains { $0.supersedes(entry) }
     }
+  }
+
+  /// Returns whether this list has the edits of another's entry, or the user has deleted that part here.
+  private func supersedes(_ entry: Entry) -> Bool {
+    let isDeleted: Bool = isLectureRearranged && !entries.contains { $0.key == entry.key }
+    return isDeleted || entries.contains { $0.hasHad(entry.version) }
   }
 
   /// Appends the parts and notes that the user has made in another list.

@@ -53,7 +53,8 @@ extension Model {
         ActionLog.Undo(
           position: history.position, undoneState: stateBefore, newBranchName: nil,
           undoneNote: newText))
-      notice = Notice("restored the note \"\(text)\"; \(hint(.redo))")
+      let redo: String = display.isPlainMode ? "`redo`" : keys.typing("redo")
+      notice = Notice("restored the note \"\(text)\"; type \(redo) to reverse this")
     case .branches(let indices, let name):
       for index in indices { _ = try restoreBranch(index, from: removal.earlierBranches) }
       notice = Notice("restored branch \(name) with its notes")

@@ -55,8 +55,9 @@ extension EventLoop {
 
   /// Offers the edits of a lecture that has just been opened, if only a journal has them.
   mutating func offerUnexportedEdits(of lecture: Lecture, at path: String) {
-    guard let (journal, edited) = autosaveFolder?.latestEdits(ofLectureAt: path),
-      edited.hasUnexportedEdits(missingFrom: model.parts)
+    guard
+      let (journal, edited) = autosaveFolder?.unexportedEdits(
+        ofLectureAt: path, missingFrom: model.parts)
     else { return }
     var list: PartList = edited
     if journal.isOlder(thanFileAt: path) { list.open(lecture, at: path) }

@@ -1,6 +1,5 @@
 internal import Language
 internal import Platform
-internal import Scenarios
 
 /// The folder that holds the autosave journals: `$XDG_STATE_HOME/pbftscope`, or
 /// `~/.local/state/pbftscope`.
@@ -50,13 +49,6 @@ struct StateFolder {
     var formattedTime: String {
       StateFolder.formatTime(modificationTime.tv_sec, "%Y-%m-%d %H:%M:%S")
     }
-
-    func isOlder(thanFileAt path: String) -> Bool {
-      var status: stat = stat()
-      guard stat(path, &status) == 0 else { return false }
-      let other: timespec = status.modificationTime
-      return (modificationTime.tv_sec, modificationTime.tv_nsec) < (other.tv_sec, other.tv_nsec)
-    }
   }
 
   /// The path of everything in the folder, which is quicker to list than the journals.
@@ -93,19 +85,6 @@ struct StateFolder {
     let postponed: [Entry] = all[..<count].filter { Self.isDisposable($0.path) }
     let postponedPaths = Set(postponed.map(\.path))
     return all[..<count].filter { !postponedPaths.contains($0.path) } + postponed + all[count...]
-  }
-
-  /// Returns the newest journal in which the user has edited a lecture, and its list of parts.
-  func latestEdits(ofLectureAt path: String) -> (journal: Entry, list: PartList)? {
-    for journal in journals {
-      guard let text = JournalText(at: journal.path), text.editsList,
-        text.namesLecture(at: pathFromHome(path)) || text.namesLecture(at: path),
-        let session = try? Scenario(parsing: readText(journal.path).text).session,
-        let list = JournalledPartList(session)?.list, list.lecturePath == path, list.isLectureEdited
-      else { continue }
-      return (journal, list)
-    }
-    return nil
   }
 
   static func hasUsersWords(_ path: String) -> Bool {

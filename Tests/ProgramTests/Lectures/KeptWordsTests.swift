@@ -51,7 +51,7 @@ import Testing
     let files = [
       "4009fe6/sessions/branches-notes", "93a83adb/sessions/branches-notes",
       "9f4c38ae/journals/edited-lecture", "04df91ab/journals/annotated-lecture",
-      "04df91ab/sessions/macs-view-change",
+      "04df91ab/sessions/exercise-solved",
     ]
     try program.folder.create()
     let paths = files.indices.map { "\(program.folder.path)/2020-01-01-000000-\($0).pbft" }
@@ -113,6 +113,36 @@ import Testing
     program.type(folder.keys("export", "a.pbft"))
     try restart(typing: open)
     #expect(!screen.contains("lacks your edits"))
+  }
+
+  /// Runs the program in plain mode, and returns the arguments that resume the edits that it offers.
+  private func sit(_ input: String, _ arguments: String = "week9.pbft") throws -> String? {
+    try folder.write("input", input)
+    return try folder.run("\(arguments) --plain < input")
+      .firstMatch(of: #/`pbftscope (resume \S+)` goes on/#).map { String($0.1) }
+  }
+
+  @Test func `the edits of a part that was deleted later are not offered`() throws {
+    _ = try sit("\nnote \"Monday\"\n")
+    #expect(try sit("parts delete 1\nexport short.pbft\n") != nil)
+    #expect(try sit("") == nil)
+  }
+
+  @Test func `edits that were declined are offered after later ones are exported`() throws {
+    _ = try sit("\nnote \"Monday\"\n")
+    _ = try sit("\nnote \"Tuesday\"\n")
+    for day in ["Tuesday", "Monday"] {
+      _ = try sit("export \(day).pbft\n", #require(try sit("")))
+      #expect(try folder.text(of: "\(day).pbft").contains("say \"\(day)\""))
+    }
+    #expect(try sit("") == nil)
+  }
+
+  @Test func `a note without any part leads to its own session`() throws {
+    program.type("\"Alone\n")
+    let journal = try #require(program.folder.journals.first).path
+    program.type("®c")
+    #expect(program.loop?.messageAtExit?.contains("\(journal)\nThere, `:save NAME`") == true)
   }
 
   @Test func `the offer has the later changes of the file`() throws {

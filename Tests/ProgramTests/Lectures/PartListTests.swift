@@ -74,7 +74,7 @@ import Testing
 
   @Test func `the export says what the user did, with each note once`() throws {
     var program = try HeadlessProgram()
-    program.type(":open 3\n®\"Before\"\ncO\"Wrong\"\n\"After\"\nU\\2gg%g↓gO   \"During\"\n")
+    program.type(":open 3\n®\"Before\"\ncO\"After\"\n\"Wrong\"\nUU\\2gg%g↓gO   \"During\"\n")
     program.type(folder.keys("open", "own.pbft") + "  \"Aside\"\n:open exercises/1\n 3cO")
     program.type(folder.keys("export", "new.pbft"))
     let text = try folder.text(of: "new.pbft")

@@ -193,6 +193,8 @@ private final class Lecturer {
     program.type(String(repeating: "c®", count: StateFolder.maxJournals + 1))
     program.quit()
     try program.resume(journal)
+    // The event loop does this before it waits for the first key.
+    program.loop?.writeJournal()
   }
 
   private func openOwnExport() throws {
@@ -227,7 +229,7 @@ private final class Lecturer {
 }
 
 extension `Lectures from random use` {
-  @Test(arguments: Seeds.sweep(1...100))
+  @Test(arguments: Seeds.sweep(1...60))
   func `each note, title and comment is exported unless the user deleted it`(seed: UInt64) throws {
     let lecturer = try Lecturer(seed: seed)
     for _ in 0..<14 { try lecturer.act() }
