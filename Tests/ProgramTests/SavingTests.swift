@@ -224,7 +224,10 @@ extension ProgramInTerminal {
       #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == "my notes\n")
       let remainingFiles = try FileManager.default.contentsOfDirectory(
         atPath: runningProgram.terminal.stateHome)
-      #expect(remainingFiles.sorted() == ["mine.txt", "other.pbft", "page.pbft", "pbftscope"])
+      #expect(
+        remainingFiles.sorted() == [
+          "mine.txt", "other.pbft", "page.pbft", "page.pbft.~1~", "pbftscope",
+        ])
     }
   }
 }

@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 from pathlib import Path
 
 from selenium.webdriver.support.expected_conditions import url_contains
@@ -54,7 +55,17 @@ class CourseTest(BrowserTest):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
+        shutil.rmtree(SITE, ignore_errors=True)
+        SITE.mkdir(parents=True)
+        for name in ("index.html", "1-normal-case.html"):
+            run(os.environ["PBFTSCOPE"], "export", "2", "--to", "5", "-o", SITE / name)
+        with open(SITE / "index.html", "a") as page:
+            page.write("<p>Mine</p>")
         run(os.environ["PBFTSCOPE"], "export", "--course", "-o", SITE)
+
+    def test_only_an_edited_page_is_kept_when_it_is_replaced(self):
+        self.assertEqual([path.name for path in SITE.glob("*~")], ["index.html.~1~"])
+        self.assertTrue((SITE / "index.html.~1~").read_text().endswith("<p>Mine</p>"))
 
     def links(self):
         self.open(SITE / "index.html")
@@ -65,7 +76,7 @@ class CourseTest(BrowserTest):
         self.save_picture("course")
         released = (Path(__file__).parents[1] / "Released/93a83adb/demos.txt").read_text().split()
         renamed = sorted({f"{name}.html" for name in released if "/" not in name} - set(links))
-        self.assertCountEqual(links + renamed + ["index.html"], [path.name for path in SITE.iterdir()])
+        self.assertCountEqual(links + renamed + ["index.html", "index.html.~1~"], [path.name for path in SITE.iterdir()])
         for name in renamed:
             [current] = [link for link in links if link.split("-")[0] == name.split("-")[0]]
             self.opened.update((SITE / page).as_uri() for page in (name, current))

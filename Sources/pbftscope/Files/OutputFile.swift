@@ -4,8 +4,8 @@ internal import Platform
 ///
 /// The data goes to a temporary file, which replaces the destination when complete, so the old file
 /// survives if the program ends early. An old file with anything of the user's is kept as
-/// `NAME.~N~`. Symbolic links are followed. Pipes and devices are written
-/// directly, as are files that the shell has already opened for the program.
+/// `NAME.~N~`. Symbolic links are followed. Pipes and devices are written directly, as are files
+/// that the shell has already opened for the program.
 ///
 /// This class refuses to overwrite a file that the caller lists as an input, or the autosave file
 /// of a running pbftscope. Autosaving itself does not use this class.

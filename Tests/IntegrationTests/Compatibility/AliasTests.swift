@@ -57,7 +57,9 @@ import Testing
         && newSyntaxScenario.text.contains("show beside"))
   }
 
-  @Test(arguments: ["07f9d94", "93a83adb", "3de9497f", "c716de72", "e3b8bcd9", "9f4c38ae", "04df91ab"])
+  @Test(arguments: [
+    "07f9d94", "93a83adb", "3de9497f", "c716de72", "e3b8bcd9", "9f4c38ae", "04df91ab",
+  ])
   func `the settings file accepts the action names that earlier releases used in key bindings`(
     release: String
   ) throws {

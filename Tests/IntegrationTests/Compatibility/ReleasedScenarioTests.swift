@@ -73,7 +73,7 @@ import Testing
       settings.emulatedRelease = release
       return EarlierBehaviour.allCases.count(where: settings.emulates)
     }
-    #expect(counts == [36, 33, 26, 18, 2, 0, 0])
+    #expect(counts == [36, 33, 26, 18, 2, 0, 0, 0])
   }
 
   @Test
@@ -161,7 +161,9 @@ import Testing
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }
 
-  @Test(arguments: ["07f9d94", "93a83adb", "3de9497f", "c716de72", "e3b8bcd9", "9f4c38ae", "04df91ab"])
+  @Test(arguments: [
+    "07f9d94", "93a83adb", "3de9497f", "c716de72", "e3b8bcd9", "9f4c38ae", "04df91ab",
+  ])
   func `every rule name of earlier releases is still valid`(release: String) throws {
     let names = try RepositoryFiles.text(of: "Tests/Released/\(release)/rules.txt").split(
       separator: "\n")

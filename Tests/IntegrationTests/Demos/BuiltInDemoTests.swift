@@ -75,7 +75,7 @@ import Testing
     _ = try scratch.file(text, "demos/1-normal-case.pbft")
     for name in ["1-normal-case", "demos/1-normal-case.pbft"] {
       let result = try Program.shell("cd '\(scratch.path)' && '\(Program.path)' run \(name)")
-      #expect(result.output.hasPrefix("My own: 1 of 1"), "\(result.output)")
+      #expect(result.output.contains("My own: 1 of 1"), "\(result.output)")
     }
   }
 

@@ -38,7 +38,7 @@ import Testing
     let firstExport = try scratch.text(of: name)
     #expect(firstExport.hasPrefix(expectedPrefix))
     #expect(
-      try run("export 1 --to 40 -o \(name)") == (0, "pbftscope: \(name) replaced an exported run\n")
+      try run("export 1 --to 40 -o \(name)") == (0, "")
     )
     #expect(try scratch.text(of: name) == firstExport)
     #expect(try run("run \(name)").output.contains("this is an exported run"))

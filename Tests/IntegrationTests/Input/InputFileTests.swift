@@ -71,7 +71,9 @@ import Testing
     throws
   {
     func output(_ text: String, _ encoding: String.Encoding) throws -> String {
-      try Program.shell("'\(Program.path)' --plain < \(try writeFile(text, encoding, "in"))").output
+      try Program.shell(
+        "'\(Program.path)' --plain --no-journal < \(try writeFile(text, encoding, "in"))"
+      ).output
     }
     let cleanOutput = try output("crash R1\nwhy alice\nnote \"é\"\ncut R0>R2\n", .utf8)
     let pastedInput = "```\r\n:crash\u{a0}R1\r\n: why\u{a0}alice\rnote “é”\r\ncut R0＞R2\r\n```"

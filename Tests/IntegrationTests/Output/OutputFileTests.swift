@@ -70,7 +70,7 @@ import Testing
     for (target, name) in [("new", "new"), ("link", "linked")] {
       let result = try write(kind, path(target))
       #expect(result.status == 0, "\(result.output)")
-      #expect(!result.output.contains("replaced"), "\(result.output)")
+      #expect(!result.output.contains("the old file"), "\(result.output)")
       #expect(try scratch.text(of: name).hasPrefix(kind.expectedPrefix))
     }
     #expect(try fileNames() == ["link", "linked", "new", "other link", "page.pbft"])
@@ -86,7 +86,8 @@ import Testing
     let result = try write(kind, path("link"))
     #expect(result.status == 0)
     #expect(
-      result.output.contains("pbftscope: \(path("link")) replaced 14 bytes"), "\(result.output)")
+      result.output.contains("pbftscope: \(path("link")): the old file is now \(path("old")).~1~"),
+      "\(result.output)")
     #expect(try scratch.text(of: "old").hasPrefix(kind.expectedPrefix))
     let mode =
       try FileManager.default.attributesOfItem(atPath: existingPath)[.posixPermissions] as? Int
