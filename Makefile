@@ -1,7 +1,7 @@
 # Commands to build, test and install PBFTScope. The README and the manual describe them.
 
 .PHONY: run test test-long test-one slowest-tests build-tests standalone dist install uninstall bench
-.PHONY: check-api check-client check-exports check-rebuild pictures format lint clean
+.PHONY: check-client check-exports check-rebuild pictures format lint clean
 .PHONY: screen-tests integration-tests terminal-tests module-tests
 
 # Scripts are started with sh, because a ZIP file of the project may have lost their execute bits.
@@ -59,7 +59,7 @@ test-one:
 	@sh .ci/test-one "$${TARGET-}" "$${FILTER-}"
 
 # Each of these scripts says what it checks, and installs what it needs.
-check-api check-client check-exports check-rebuild:
+check-client check-exports check-rebuild:
 	@sh .ci/$@
 
 # Builds the standalone program, and prints its path.

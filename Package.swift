@@ -61,8 +61,8 @@ let package = Package(
   platforms: [.macOS(.v13)],
   products: [
     .library(name: "PBFT", targets: ["PBFT"]),
-    .library(name: "Simulation", targets: ["Simulation", "Benign"]),
-    .library(name: "Evidence", targets: ["Evidence", "Benign"]),
+    .library(name: "Simulation", targets: ["Simulation"]),
+    .library(name: "Evidence", targets: ["Evidence"]),
     .executable(name: "pbftscope", targets: ["pbftscope"]),
   ],
   traits: [
@@ -81,8 +81,6 @@ let package = Package(
     .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: hot + checks),
     .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: hot + checks),
     .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: hot),
-    // The former name of CrashTolerant, for dependents that import it.
-    .target(name: "Benign", dependencies: ["CrashTolerant"], swiftSettings: common),
     .target(
       name: "Simulation", dependencies: ["PBFT", "CrashTolerant"], swiftSettings: hot),
     .target(

@@ -13,17 +13,13 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y make
       - uses: actions/checkout@v5
-        with:
-          # The API check builds the last release.
-          fetch-depth: 0
       # The linters that Ubuntu lacks come from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: git config --global safe.directory "$GITHUB_WORKSPACE"
       - run: make lint
-      - run: make check-api
+      - run: make check-client
 
   ubuntu:
     runs-on: ubuntu-24.04

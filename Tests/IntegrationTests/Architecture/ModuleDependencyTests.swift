@@ -9,7 +9,6 @@ import Testing
     // PBFT re-exports Replication.
     "PBFT": ["Replication"],
     "CrashTolerant": ["PBFT"],
-    "Benign": ["CrashTolerant"],
     "Simulation": ["PBFT", "CrashTolerant"],
     "Evidence": ["PBFT", "CrashTolerant", "Simulation"],
     "Language": ["PBFT", "Simulation"],

@@ -1,4 +1,0 @@
-extension Request {
-  @available(*, deprecated, renamed: "isFromClaimedSender")
-  public var isAuthentic: Bool { isFromClaimedSender }
-}
