@@ -7,7 +7,7 @@ extension ProgramInTerminal {
       async throws
     {
       let tmux = try Tmux()
-      try tmux.runProgram("--no-journal --no-tour --page network")
+      try tmux.runProgram("--no-journal --no-tour --tab network")
       try await tmux.waitForText("select a link")
       try tmux.press("e", "Right", "Right")
       try await tmux.waitForText("R0 equivocates: seq 1 is A for R1 and R2, B for R3.")

@@ -5,9 +5,6 @@ import re
 import shutil
 from pathlib import Path
 
-from selenium.webdriver.support.expected_conditions import url_contains
-from selenium.webdriver.support.wait import WebDriverWait
-
 from support import PICTURES, BrowserTest, run
 
 SITE = PICTURES / "course"
@@ -71,17 +68,10 @@ class CourseTest(BrowserTest):
         self.open(SITE / "index.html")
         return [link.get_dom_attribute("href") for link in self.find_all("#lessons a")]
 
-    def test_the_index_lists_every_page_and_former_names_redirect(self):
+    def test_the_index_lists_every_page(self):
         links = self.links()
         self.save_picture("course")
-        released = (Path(__file__).parents[1] / "Released/93a83adb/demos.txt").read_text().split()
-        renamed = sorted({f"{name}.html" for name in released if "/" not in name} - set(links))
-        self.assertCountEqual(links + renamed + ["index.html", "index.html.~1~"], [path.name for path in SITE.iterdir()])
-        for name in renamed:
-            [current] = [link for link in links if link.split("-")[0] == name.split("-")[0]]
-            self.opened.update((SITE / page).as_uri() for page in (name, current))
-            self.browser.get(f"{(SITE / name).as_uri()}#step-3")
-            WebDriverWait(self.browser, 30).until(url_contains(f"/{current}#step-3"))
+        self.assertCountEqual(links + ["index.html", "index.html.~1~"], [path.name for path in SITE.iterdir()])
         self.assertGreater(len(links), 30)
 
     def test_lessons_follow_their_prerequisites(self):

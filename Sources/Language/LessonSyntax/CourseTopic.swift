@@ -29,28 +29,6 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   case loneViewChange = "lone-view-change"
   case censorship, locks, batching, partitions
 
-  /// The topic keywords of earlier releases, which scenarios and saved sessions may still contain.
-  private static let formerKeywords: [String: CourseTopic] = [
-    "intersection": .quorumIntersection,
-    "messages": .messageCost,
-    "prepares": .prepareQuorum,
-    "tallies": .voteCounts,
-    "conditions": .prePrepareChecks,
-    "recomputing": .newViewChecks,
-    "once-only": .exactlyOnce,
-    "joining": .viewChangeTriggers,
-    "dark": .backupIgnoredByPrimary,
-    "others": .otherProtocols,
-  ]
-
-  /// Looks up a topic by its current or former keyword.
-  init?(keyword: String) {
-    guard let topic = CourseTopic(rawValue: keyword) ?? Self.formerKeywords[keyword] else {
-      return nil
-    }
-    self = topic
-  }
-
   /// The topic's keyword in a `topic` line.
   package var keyword: String { rawValue }
 

@@ -4,8 +4,10 @@ extension Scenario {
   package struct Metadata: Hashable, Sendable {
     /// The lesson's intended audience, from the `audience` line.
     package var audience: String?
-    /// The lessons to complete first, from a line such as `needs 1-normal-case`.
-    package var prerequisites: [String] = []
+    /// The names in a line such as `needs 1-normal-case`.
+    ///
+    /// They are printed as they were written, because journals store hashes of the printed text.
+    var writtenPrerequisites: [String] = []
     /// The sections of the PBFT paper that the lesson covers, from a line such as `section 4.2
     /// 4.4`.
     package var sections: [String] = []
@@ -16,12 +18,15 @@ extension Scenario {
     /// Phrases under which a search finds the scenario, such as terms from the glossary.
     package var keywords: [String] = []
 
+    /// The lessons to complete first, by their current names.
+    package var prerequisites: [String] { writtenPrerequisites.map(FormerNames.currentDemo) }
+
     package init(
       audience: String? = nil, prerequisites: [String] = [], sections: [String] = [],
       topics: [CourseTopic] = [],
       minutes: Int? = nil
     ) {
-      (self.audience, self.prerequisites, self.sections) = (audience, prerequisites, sections)
+      (self.audience, writtenPrerequisites, self.sections) = (audience, prerequisites, sections)
       (self.topics, self.minutes) = (topics, minutes)
     }
 
@@ -29,8 +34,8 @@ extension Scenario {
     package var textLines: [String] {
       [
         audience.map { "audience \(quoted($0))" },
-        prerequisites.isEmpty
-          ? nil : "needs \(prerequisites.map(quotedIfNeeded).joined(separator: " "))",
+        writtenPrerequisites.isEmpty
+          ? nil : "needs \(writtenPrerequisites.map(quotedIfNeeded).joined(separator: " "))",
         sections.isEmpty ? nil : "section \(sections.joined(separator: " "))",
         topics.isEmpty ? nil : "topic \(topics.map(\.keyword).joined(separator: " "))",
         minutes.map { "minutes \($0)" },
@@ -76,7 +81,7 @@ extension Parser {
         .filter { !$0.isEmpty }
     case "needs":
       repeat {
-        metadata.prerequisites.append(
+        metadata.writtenPrerequisites.append(
           try text("the name of a lesson, such as 1-normal-case", maxBytes: 100))
       } while !isAtEnd
     case "section":
@@ -93,7 +98,7 @@ extension Parser {
     try expectWord(
       as: "a topic", "a course topic, such as vote-counts or new-view",
       among: CourseTopic.allCases.map(\.keyword)
-    ) { CourseTopic(keyword: $0.lowercased()) }
+    ) { CourseTopic(rawValue: $0.lowercased()) ?? FormerNames.topics[$0.lowercased()] }
   }
 
   private mutating func parsePaperSection() throws(LanguageError) -> String {

@@ -42,20 +42,6 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   /// The name that the user types for the setting, such as `n` in `n=7`.
   package var keyword: String { rawValue }
 
-  /// The first release that had the setting.
-  package var firstRelease: Release {
-    switch self {
-    case .faults, .replicas, .checkpointInterval, .logSize, .proposalWindow, .batch, .timeout,
-      .clientTimeout, .seed, .clients, .latency, .scheme, .primaries, .idle, .without:
-      .first
-    case .protocol, .heartbeat, .spare, .outstanding, .order, .maxPrepareDelay, .clock, .skew,
-      .timerJitter:
-      .second
-    case .auth, .requests, .keyRefresh, .tentative, .reads, .replies, .digestReplies: .third
-    case .rotate: .seventh
-    }
-  }
-
   /// Looks up a setting by name, ignoring case.
   init?(named keyword: String) {
     guard let setting = Self.byName[keyword.lowercased()] else { return nil }

@@ -63,17 +63,6 @@ package struct CourseSite {
     ).text
   }
 
-  /// One redirect page for each renamed lesson, so that old links keep working.
-  package var redirects: [(file: String, text: String)] {
-    entries.compactMap { entry in
-      guard let formerFileName = RenamedDemos.formerName(for: entry.fileName) else { return nil }
-      let templateValues: [String: String] = [
-        "signature": exportMarker, "file": entry.fileName, "title": entry.escapedTitle,
-      ]
-      return (formerFileName, Template("redirect.html").filled(with: templateValues))
-    }
-  }
-
   package var indexPageHTML: String {
     let sections: [String] = DemoGroup.allCases.compactMap { group in
       let items: [String] = entries.filter { $0.group == group }.map(listItemHTML)

@@ -87,7 +87,7 @@ enum CommandWord: String, CaseIterable {
     case .tab:
       entry(
         with: "ladder [100x28]",
-        "print a tab of the full-screen display as text (`page` also works)",
+        "print a tab of the full-screen display as text",
         .differs("opens the tab, and takes no size"))
     case .picture:
       entry("save a screenshot of the full-screen display as SVG and as text", .equivalent)
@@ -164,7 +164,5 @@ enum CommandWord: String, CaseIterable {
     self = command
   }
 
-  private static let aliases: [String: CommandWord] = [
-    "?": .help, "page": .tab, "exit": .quit, "q": .quit,
-  ]
+  private static let aliases: [String: CommandWord] = ["?": .help, "exit": .quit, "q": .quit]
 }

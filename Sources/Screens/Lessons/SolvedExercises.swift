@@ -6,18 +6,18 @@ package struct SolvedExercises: Hashable, Sendable {
   /// The fewest commands with which the user has solved each exercise, keyed by the exercise's
   /// name.
   ///
-  /// A renamed exercise is stored under its new name.
+  /// A renamed exercise is stored under its new name, also if the user has an old copy of its file.
   package private(set) var fewestCommands: [String: Int] = [:]
 
   package init() {}
 
   /// Returns the fewest commands used to solve the exercise, or nil if it is unsolved.
   func fewestCommands(for exercise: DemoFile) -> Int? {
-    fewestCommands[RenamedDemos.currentName(for: exercise.name)]
+    fewestCommands[FormerNames.currentDemo(for: exercise.name)]
   }
 
   package mutating func recordSolution(_ name: String, commands count: Int) {
-    let currentName: String = RenamedDemos.currentName(for: name)
+    let currentName: String = FormerNames.currentDemo(for: name)
     fewestCommands[currentName] = min(count, fewestCommands[currentName] ?? .max)
   }
 
@@ -30,6 +30,6 @@ package struct SolvedExercises: Hashable, Sendable {
   }
 
   package mutating func markUnsolved(_ name: String) {
-    fewestCommands[RenamedDemos.currentName(for: name)] = nil
+    fewestCommands[FormerNames.currentDemo(for: name)] = nil
   }
 }

@@ -52,7 +52,6 @@ extension Model {
       // A saved session has no count of stops, and must not hide a demo.
       let demo: DemoFile? =
         namesakes.first { $0.lessonStopCount != nil } ?? namesakes.first
-        ?? scenarioLibrary.demos.first { $0.name == RenamedDemos.currentName(for: typedName) }
       return .open(demo?.path ?? name)
     }
   }

@@ -171,7 +171,7 @@ extension EventLoop {
   private mutating func replaceSession(
     _ path: String, toLine line: Int?, by read: SessionReadFunction
   ) -> (autosaveNote: String, run: SessionFile.LoadedRun)? {
-    let resolvedPath = resolveRenamedDemoPath(SessionFile.absolutePath(of: path))
+    let resolvedPath = SessionFile.absolutePath(of: path)
     let sourcePath = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
     do throws(FileError) {
       try SessionFile.rejectSpecialFile(resolvedPath)

@@ -1,5 +1,3 @@
-internal import Language
-internal import Platform
 internal import Screens
 
 /// A scenario that is embedded in the executable, so that it can be opened from any folder.
@@ -35,8 +33,7 @@ struct BuiltInScenario {
   /// Looks up a built-in scenario by a name such as `committed`, `rules/committed` or
   /// `demos/rules/committed.pbft`.
   init?(named name: String) {
-    let trimmedName = RenamedDemos.currentName(for: name).removing(
-      prefix: "demos/", suffix: scenarioExtension)
+    let trimmedName = name.removing(prefix: "demos/", suffix: scenarioExtension)
     guard
       let scenario = Self.all.first(where: {
         $0.qualifiedName == trimmedName || $0.name == trimmedName
@@ -95,10 +92,4 @@ extension String {
     let rest = hasPrefix(start) ? dropFirst(start.count) : self[...]
     return rest.hasSuffix(end) ? rest.dropLast(end.count) : rest
   }
-}
-
-/// Returns `path` or, if that file is missing because a demo was renamed, the path of the renamed
-/// file.
-func resolveRenamedDemoPath(_ path: String) -> String {
-  [path, RenamedDemos.currentName(for: path)].first { access($0, F_OK) == 0 } ?? path
 }

@@ -11,7 +11,7 @@ extension LectureReader {
   static func onDisk(adding newFile: File?) -> LectureReader {
     LectureReader { name, lecture throws(LectureError) in
       let paths: [String] = possiblePaths(of: name, in: lecture)
-      let builtIn: BuiltInScenario? = BuiltInScenario(namedOrNumbered: name)
+      let builtIn = BuiltInScenario(namedOrNumbered: FormerNames.currentDemo(for: name))
       for path in paths {
         if let newFile, newFile.source == .file(path: SessionFile.absolutePath(of: path)) {
           return newFile

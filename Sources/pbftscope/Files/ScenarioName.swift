@@ -3,8 +3,8 @@ internal import Platform
 
 /// What the user means by a name: a file by its path, or a demo by its name or number.
 ///
-/// The `.pbft` extension and a leading `demos/` can be omitted, and a renamed demo is also found by
-/// its old name. A local file takes precedence over a built-in scenario, unless it is a saved session.
+/// The `.pbft` extension and a leading `demos/` can be omitted. A local file takes precedence over a
+/// built-in scenario, unless it is a saved session.
 struct ScenarioName {
   /// A path from which `readText` reads the scenario; the name itself if nothing matches.
   let path: String
@@ -15,9 +15,9 @@ struct ScenarioName {
 
   /// `isOtherFile` recognises further files that must not stand in for a built-in scenario.
   init(_ name: String, isOtherFile: (String) -> Bool = { _ in false }) {
-    let candidates: [String] = [name, RenamedDemos.currentName(for: name)].flatMap {
-      [$0, $0 + scenarioExtension, "demos/\($0)\(scenarioExtension)"]
-    }
+    let candidates: [String] = [
+      name, name + scenarioExtension, "demos/\(name)\(scenarioExtension)",
+    ]
     let files: [String] = candidates.filter { access($0, F_OK) == 0 }
     guard let scenario = BuiltInScenario(namedOrNumbered: name) else {
       path = files.first ?? name

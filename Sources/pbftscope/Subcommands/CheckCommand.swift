@@ -104,9 +104,7 @@ struct CheckCommand: ParsableCommand {
     }
     let lessonNames = Set(BuiltInScenario.lessons.map(\.name))
     for name in scenario.metadata.prerequisites
-    where !lessonNames.contains(RenamedDemos.currentName(for: name))
-      && access("\(name).pbft", F_OK) != 0
-    {
+    where !lessonNames.contains(name) && access("\(name).pbft", F_OK) != 0 {
       problems.append(
         Problem(line: 1, message: "`needs` names the lesson \(name), which does not exist"))
     }
@@ -116,13 +114,10 @@ struct CheckCommand: ParsableCommand {
         Problem(line: $0.line, message: "`\($0.text)`: \($0.failure ?? "")", reasons: $0.reasons)
       }
       if !player.passed, let lastProblemIndex = problems.indices.last {
-        problems[lastProblemIndex].reasons += player.report.lines + player.upgradeAdvice()
+        problems[lastProblemIndex].reasons += player.report.lines
       }
     } catch {
-      problems.append(
-        Problem(
-          line: error.line, column: error.column, message: error.message,
-          reasons: player.upgradeAdvice()))
+      problems.append(Problem(line: error.line, column: error.column, message: error.message))
     }
     return problems.sorted { ($0.line, $0.column) < ($1.line, $1.column) }
   }

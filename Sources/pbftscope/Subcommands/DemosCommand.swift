@@ -30,14 +30,8 @@ struct DemosCommand: ParsableCommand {
     guard let copy else { return try words.isEmpty ? list() : search() }
     guard words.isEmpty else { throw fail("--copy copies every demo; leave out the search words") }
     guard !copy.isEmpty else { throw fail("--copy \"\": expected the name of a folder") }
-    // Skip a demo that already exists under its former name, so that the folder does not hold it
-    // twice.
-    let missingDemos: [BuiltInScenario] = BuiltInScenario.all.filter { scenario in
-      [scenario.relativePath, RenamedDemos.formerName(for: scenario.relativePath)].compactMap(
-        \.self
-      ).allSatisfy {
-        access(joinPath(copy, $0), F_OK) != 0
-      }
+    let missingDemos: [BuiltInScenario] = BuiltInScenario.all.filter {
+      access(joinPath(copy, $0.relativePath), F_OK) != 0
     }
     for scenario in missingDemos {
       let path = joinPath(copy, scenario.relativePath)

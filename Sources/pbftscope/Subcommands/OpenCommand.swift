@@ -47,7 +47,6 @@ struct OpenCommand: ParsableCommand {
   var tour: Bool?
 
   @Option(
-    name: [.long, .customLong("page")],
     help: ArgumentHelp("The tab to start on: \(Tab.nameList)."), completion: .tab)
   var tab: String?
 

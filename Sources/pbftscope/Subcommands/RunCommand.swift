@@ -145,11 +145,6 @@ struct Run: ParsableCommand {
     for line in player.report.lines {
       output.write(StandardStreams.abbreviated("\(file): \(line)"))
     }
-    if !player.passed || (try? result.get()) == nil {
-      for line in player.upgradeAdvice() {
-        output.write(StandardStreams.abbreviated("\(file): \(line)"))
-      }
-    }
     if case .success = result {
       let passedCount = player.outcomes.count(where: \.passed)
       if withRules, player.outcomes.isEmpty {

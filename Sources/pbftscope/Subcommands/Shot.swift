@@ -38,7 +38,6 @@ struct Shot: ParsableCommand {
   var size = "100x28"
 
   @Option(
-    name: [.long, .customLong("page")],
     help: ArgumentHelp("The tab to draw: \(Tab.nameList). Default: the tab that the lesson shows."),
     completion: .tab)
   var tab: String?

@@ -45,14 +45,10 @@ struct `The build scripts on other systems` {
     return (result.status, result.output, try scratch.text(of: "calls"))
   }
 
-  @Test(
-    arguments: ["", "PBFTSCOPE_BUILD=none PBFTSCOPE_DRIVER=integrated", "PBFTSCOPE_DRIVER=x"],
-    ["6.2.1", "6.3.1", "6.4"])
-  func `make run is the same on every toolchain, and ignores the variables of earlier releases`(
-    variables: String, version: String
-  ) throws {
+  @Test(arguments: ["6.2.1", "6.3.1", "6.4"])
+  func `make run is the same on every toolchain`(version: String) throws {
     try mockSwift(version)
-    let result = try run("\(variables) make run")
+    let result = try run("make run")
     #expect(result.status == 0 && result.output.hasSuffix("started\n"), "\(result.output)")
     #expect(
       result.calls.contains(

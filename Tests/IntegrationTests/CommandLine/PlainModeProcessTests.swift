@@ -16,7 +16,7 @@ import TmuxSupport
   @Test func `with piped input, --plain mode prints no prompt and no escape codes`() throws {
     let scratch = try ScratchDirectory()
     let result = try runPlainMode(
-      ["", "run until alice/1 accepted", "alice/1 accepted", "crsh R0", "page cluster"], in: scratch
+      ["", "run until alice/1 accepted", "alice/1 accepted", "crsh R0", "tab cluster"], in: scratch
     )
     #expect(result.status == 0)
     #expect(result.output.contains("step 2, 0.07 s: R0 receives REQUEST from alice"))

@@ -14,32 +14,7 @@ import Testing
     #expect(
       screenshotResult.status == 0 && screenshotResult.output.contains("Multi-Paxos,"),
       "\(screenshotResult.output)")
-    #expect(
-      try Program.run("shot 30-leader-crash-compared --stop 1 --page \(name)").output
-        == screenshotResult.output
-    )
     #expect(Tab(stableName: name) == .compare)
-  }
-
-  @Test func `the old --page option and the old tab shortcuts still work`() throws {
-    #expect(Tab(stableName: "c") == .cluster)
-    #expect(Tab.compare.title == "Compare" && Tab.compare.shortcutKey == "B")
-    for flag in ["--tab", "--page"] {
-      #expect(try Program.run("\(flag) ladder --plain --no-journal").status == 0)
-      #expect(try Program.run("\(flag) nothing --plain --no-journal").status == 2)
-    }
-  }
-
-  @Test(arguments: [("beside", "compare"), ("page ladder", "tab ladder")])
-  func `old command names give the same output as new ones in --plain mode`(
-    old: String, new: String
-  )
-    throws
-  {
-    let outputs = try [old, new].map {
-      try Program.shell("echo '\($0)' | '\(Program.path)' --plain --no-journal").output
-    }
-    #expect(outputs[0] == outputs[1] && !outputs[0].contains("expected"), "\(outputs)")
   }
 
   @Test func `the scenario keyword "compare" is a synonym of the older keyword "beside"`()

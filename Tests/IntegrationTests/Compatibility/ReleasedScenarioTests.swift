@@ -12,33 +12,27 @@ import Testing
   }
 
   @Test(arguments: ["one-vote", "late-new-view", "old-request", "made-up", "twice"])
-  func `old scenarios that expect replicas to reject duplicate messages still pass`(name: String)
+  func `an old scenario fails only where it expects an ignored message to be refused`(name: String)
     throws
   {
-    for option in ["", "--with-rules"] {
-      let result = try Program.run("run \(folder)/\(name).pbft \(option)")
-      #expect(result.status == 0, "\(result.output)")
+    let results = try ["", "--with-rules"].map {
+      try Program.run("run \(folder)/\(name).pbft \($0)")
     }
+    let failures = results.map(\.output).joined().split(separator: "\n")
+      .filter { $0.contains("` failed") }
+    #expect(results.map(\.status).max() == 1)
+    #expect(!failures.isEmpty && failures.allSatisfy { $0.contains(" refused ") }, "\(failures)")
   }
 
-  @Test
-  func `the error for an old scenario suggests disabling the newer protocol rule that breaks it`()
-    throws
-  {
+  @Test func `an old scenario passes without the newer protocol rule that breaks it`() throws {
     let text = try RepositoryFiles.text(of: "\(folder)/resend.pbft")
-    for command in ["run", "check"] {
-      let result = try run(text, command)
-      #expect(result.status == 1 && result.output.contains("write `without=resend,reconnect`"))
-    }
+    #expect(try run(text).status == 1)
     #expect(try run(text.replacing("without=resend", with: "without=resend,reconnect")).status == 0)
-    #expect(try !run(text + "expect R0 crashed\n").output.contains("earlier release"))
   }
 
-  @Test func `a scenario that relies on old timer behaviour fails with a hint to set compat=0.1`()
-    throws
-  {
+  @Test func `a scenario that relies on old timer behaviour passes with compat=0.1`() throws {
     let text = "fire R1 resend\nexpect not R1 sent STATUS\n"
-    #expect(try run(text).output.contains("add `compat=0.1`"))
+    #expect(try run(text).status == 1)
     #expect(try run("world compat=0.1\n" + text).status == 0)
     #expect(try run("world compat=4009fe6 spare=1\n" + text).output.contains("add compat=off"))
   }
@@ -76,19 +70,6 @@ import Testing
     #expect(counts == [36, 33, 26, 18, 2, 0, 0, 0])
   }
 
-  @Test
-  func `a scenario that relies on release 0.3's behaviour fails with a hint to set compat=0.3`()
-    throws
-  {
-    let text = try RepositoryFiles.text(
-      of: "Tests/IntegrationTests/ScenarioFiles/held-request-not-fetched.pbft"
-    ).replacing("expect not R1 sent", with: "expect R1 sent")
-    #expect(try run(text).output.contains("add `compat=0.3`"))
-    // Release 0.3 had no such setting, so the file cannot have been written for it.
-    let later = try run(text.replacing("\nworld ", with: "\nworld rotate=100s "))
-    #expect(later.status == 1 && !later.output.contains("compat="), "\(later.output)")
-  }
-
   @Test(arguments: [
     ("0.1", "4009fe6"), ("0.2", "07f9d94"), ("0.3", "93a83adb"), ("0.4", "3de9497f"),
     ("0.5", "c716de72"), ("0.6", "e3b8bcd9"), ("0.7", "9f4c38ae"), ("0.8", "04df91ab"),
@@ -121,26 +102,16 @@ import Testing
       result.status == 2 && result.output.contains("expected \(expected)"), "\(result.output)")
   }
 
-  @Test
-  func `if an old scenario fails because a partition omits the clients, the error shows a fix`()
-    throws
-  {
-    let result = try run(
-      "partition R3 | R0 R1 R2\nrequest alice get x\nrun 1s\nexpect not alice/1 accepted\n")
-    #expect(result.output.contains("in line 1, write `partition R3 alice bob | R0 R1 R2`"))
-  }
-
   // In this scenario, R1 receives the same PRE-PREPARE twice. Each `expect` line names an outcome
   // and a protocol rule, such as `one-pre-prepare`. The outcomes are:
   // - `nothing new`: the message was redundant.
-  // - `refused`: the message was rejected. `expect R1 refused` also passes if the message was
-  //   redundant.
+  // - `refused`: the message was rejected.
   // - `not yet`: the rule's condition is still unmet.
   @Test(arguments: [
     ("expect R1 nothing new one-pre-prepare", true),
     ("expect R2 nothing new one-pre-prepare", false),
     ("expect nothing new one-pre-prepare at any correct", true),
-    ("expect R1 refused one-pre-prepare", true), ("expect R2 refused one-pre-prepare", false),
+    ("expect R1 refused one-pre-prepare", false), ("expect R2 refused one-pre-prepare", false),
     ("expect refused one-pre-prepare", false), ("expect not R1 refused one-pre-prepare", true),
     ("expect R1 not yet committed", true), ("expect not yet committed", true),
     ("expect R1 not yet join", false), ("expect not not yet join", true),
@@ -153,11 +124,11 @@ import Testing
     #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
-  @Test
-  func `a scenario that waits for a duplicate message to be rejected fails with a suggested fix`()
-    throws
-  {
-    let result = try run(duplicatePrePrepareScenario + "run until R1 refused one-pre-prepare\n")
+  @Test(arguments: ["run until", "run 1s\nexpect"])
+  func `a scenario that expects a duplicate message to be rejected fails with a suggested fix`(
+    command: String
+  ) throws {
+    let result = try run(duplicatePrePrepareScenario + "\(command) R1 refused one-pre-prepare\n")
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }
 

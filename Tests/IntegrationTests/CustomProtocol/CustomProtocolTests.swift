@@ -114,7 +114,7 @@ import Testing
     try history.perform(.crash(ReplicaID(0)))
     var model = Model(history: history, lesson: nil)
     var output: [String] = []
-    for line in ["where", "R1 view 0", "page quorums", "branches", "invariants"] {
+    for line in ["where", "R1 view 0", "tab quorums", "branches", "invariants"] {
       _ = model.handleLine(line) { output.append($0) }
     }
     let text = output.joined(separator: "\n")
@@ -181,8 +181,8 @@ import Testing
     let keys = KeyTable.table.filter { $0.action != .quit }.flatMap(\.keys)
     let commandLines = [
       "why", "replicas", "state R1", "log R1", "quorums 1", "view-change", "where", "messages",
-      "page ladder", "R1 prepared 1", "watch R1 view", "crash R1", "step 5", "branches", "rules",
-      "expect R1 view 1", "R1 view 1", "page quorums", "fire R0 view-change", "invariants",
+      "tab ladder", "R1 prepared 1", "watch R1 view", "crash R1", "step 5", "branches", "rules",
+      "expect R1 view 1", "R1 view 1", "tab quorums", "fire R0 view-change", "invariants",
       "request alice append x b", "run 3s", "cut R0>*", "heal", "why R1 executed 1", "beside",
       "misbehave R2 false-votes", "twin R0 R1 | R2", "in vr crash R0", "back 3", "message #2",
     ]

@@ -73,7 +73,7 @@ import Testing
   func `in plain mode, the first command starts the exercise and counts`(lines: String) throws {
     try scratch.createFiles(["typed": "\(lines)\nsave x.pbft\n"])
     #expect(
-      try scratch.run("exercises/02-two-and-two --plain < typed").output.contains(
+      try scratch.run("exercises/02-two-two-partition --plain < typed").output.contains(
         "Get alice her result"))
     #expect(try scratch.run("grade exercises/2 x.pbft").output.contains("5 of 5"))
   }

@@ -41,7 +41,7 @@ import Testing
   }
 
   @Test(arguments: [
-    "", "--size 60x18 --ascii", "--page ladder --size 200x60", "--keys +",
+    "", "--size 60x18 --ascii", "--tab ladder --size 200x60", "--keys +",
     "--size 44x16 --keys '1 c 2 c'",
   ])
   func `opening a screenshot file by mistake gives an error that says how to view it`(

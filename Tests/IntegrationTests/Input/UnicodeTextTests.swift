@@ -43,7 +43,7 @@ import Testing
   @Test(arguments: ["cluster", "ladder", "message", "timeline", "start"])
   func `Unicode text in an SVG screenshot is placed at the right columns`(tab: String) throws {
     let scratch = try ScratchDirectory()
-    let screenshotCommand = "shot \(Self.scenarioPath) --stop 1 --size 100x28 --page \(tab)"
+    let screenshotCommand = "shot \(Self.scenarioPath) --stop 1 --size 100x28 --tab \(tab)"
     let rows = try Program.run(screenshotCommand).output.split(
       separator: "\n", omittingEmptySubsequences: false)
     #expect(try Program.run("\(screenshotCommand) -o \(scratch.path)/x.svg").status == 0)

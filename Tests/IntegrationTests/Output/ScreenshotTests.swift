@@ -47,7 +47,7 @@ import Testing
     throws
   {
     let demo = "demos/2-primary-crash.pbft"
-    let result = try Program.run("shot \(demo) --size 80x24 --stop 4 --page ladder")
+    let result = try Program.run("shot \(demo) --size 80x24 --stop 4 --tab ladder")
     #expect(result.status == 0)
     let rows = result.output.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
     #expect(rows.count == 24)
@@ -56,7 +56,7 @@ import Testing
     let scratch = try ScratchDirectory()
     #expect(
       try Program.run(
-        "shot \(demo) --size 80x24 --stop 4 --page ladder -o \(scratch.path)/x.txt"
+        "shot \(demo) --size 80x24 --stop 4 --tab ladder -o \(scratch.path)/x.txt"
       ).status == 0)
     #expect(try scratch.text(of: "x.txt") == result.output)
   }
@@ -64,7 +64,7 @@ import Testing
   @Test func `the --at option chooses which simulation step a screenshot shows`() throws {
     let demo = "demos/2-primary-crash.pbft"
     for step in ["0", "57", "end"] {
-      let result = try Program.run("shot \(demo) --at \(step) --page lad --ascii")
+      let result = try Program.run("shot \(demo) --at \(step) --tab lad --ascii")
       #expect(result.status == 0)
       #expect(result.output.contains(" \(step == "end" ? "221" : step)/221 "), "\(step)")
       #expect(result.output.unicodeScalars.allSatisfy { $0.isASCII })
@@ -78,7 +78,7 @@ import Testing
     ("--at=-1", "expected a step from 0 to 221, or end"),
     ("--size 3x3", "from 44x16 to 400x200"), ("--size 80", "like 100x28"),
     ("--size 80x3ox24", "like 100x28"),
-    ("--page foo", "quorums, view-change, message, rules, timeline, compare, start"),
+    ("--tab foo", "quorums, view-change, message, rules, timeline, compare, start"),
     ("--theme pink", "dark, light, high-contrast, mono"),
     ("--stop 16", "has stops 1 to 15"), ("-o x.png", "ends in .svg or .txt"),
     ("--keys foo", "there is no key \"foo\""), ("-o /nowhere/x.svg", "/nowhere/x.svg"),

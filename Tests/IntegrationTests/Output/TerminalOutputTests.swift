@@ -83,10 +83,10 @@ import TmuxSupport
       "\(program) diff \(scenarioPath) \(failingScenarioPath)", shows: "the cluster settings differ"
     )
     try expectSafeOutput("\(program) run \(scenarioPath) --trace /dev/stdout", shows: "\\u001b")
-    try expectSafeOutput("\(program) shot \(scenarioPath) --page message", shows: "Message")
+    try expectSafeOutput("\(program) shot \(scenarioPath) --tab message", shows: "Message")
     try expectSafeOutput("\(program) shot \(scenarioPath) --format svg", shows: "<svg")
     let inputLines = [
-      "", "", "notes", "where", "log alice", "messages", "message #1", "state R0", "page ladder",
+      "", "", "notes", "where", "log alice", "messages", "message #1", "state R0", "tab ladder",
     ]
     try expectSafeOutput(
       "printf '\(inputLines.joined(separator: "\\n"))\\n' | \(program) --plain \(scenarioPath)")

@@ -72,7 +72,7 @@ private struct RenderedOutput {
   var lines: [String] {
     var model = Model(history: history)
     var lines: [String] = []
-    for command in ["view-change", "replicas", "where", "why", "page view-change 160x45"] {
+    for command in ["view-change", "replicas", "where", "why", "tab view-change 160x45"] {
       _ = model.handleLine(command) { lines.append($0) }
     }
     let highestExecutedSequence = history.world.replicas.map(\.lastExecuted.number).max() ?? 0

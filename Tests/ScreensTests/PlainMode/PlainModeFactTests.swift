@@ -117,7 +117,7 @@ import Testing
     var session = try makeSession("rules/back-off.pbft", stops: 2)
     let view = try #require(session.driver.model.world.replicas.map(\.view.number).max())
     #expect(view >= 20)
-    let tabRows = session.enter("page view-change 100x28").output
+    let tabRows = session.enter("tab view-change 100x28").output
     #expect(tabRows.contains { $0.contains("Change to view \(view):") })
     let output = session.enter("view-change").output
     #expect(output[0].hasPrefix("the primary of view \(view) is "))

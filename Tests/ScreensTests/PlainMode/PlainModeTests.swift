@@ -61,8 +61,8 @@ import Testing
     var session = PlainModeSession(try ScreenDriver())
     for line in [
       "crsh R0", "R9 prepared 1", "R3 preprared 1", "crash R9", "restart R0", "run until",
-      "quorums", "quorums x", "message", "message #99", "state", "state R7", "log", "page",
-      "page foo", "page ladder 1x1", "rule nothing", "open", "back 7", "previous", "forget main",
+      "quorums", "quorums x", "message", "message #99", "state", "state R7", "log", "tab",
+      "tab foo", "tab ladder 1x1", "rule nothing", "open", "back 7", "previous", "forget main",
       "say \"x\"", "why bob x", "save", "load \"x\" to", "help nothing",
     ] {
       let (output, response) = session.enter(line)
@@ -223,9 +223,9 @@ import Testing
     for line in [
       "note \"\(controlCharacters)\"", controlCharacters,
       "request alice \"append x \(controlCharacters)\"", "name \(controlCharacters)",
-      "save \"\(controlCharacters)\"", "page \(controlCharacters)", "open",
+      "save \"\(controlCharacters)\"", "tab \(controlCharacters)", "open",
       "help \(controlCharacters)", "where", "notes",
-      "page cluster", "page timeline 100x28", "run 2s", "messages", "log alice", "rules",
+      "tab cluster", "tab timeline 100x28", "run 2s", "messages", "log alice", "rules",
       "# \(controlCharacters)",
     ] { session.enter(line) }
     let text = session.transcript.filter { !$0.hasPrefix("> ") }.joined()
@@ -238,7 +238,7 @@ import Testing
     throws
   {
     var session = PlainModeSession(try ScreenshotState.changed.driver())
-    let rows = session.enter("page \(name) 100x28").output
+    let rows = session.enter("tab \(name) 100x28").output
     #expect(rows.count == 28)
     #expect(rows.joined().unicodeScalars.allSatisfy { $0.isASCII })
     var model = session.driver.model

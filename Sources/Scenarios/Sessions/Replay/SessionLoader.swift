@@ -178,7 +178,10 @@ struct SessionLoader: Sendable {
 
   private var sessionRestoresLinks: Bool {
     session.lines.contains {
-      if case .command(let command) = $0.entry { command.canRestoreLink } else { false }
+      switch $0.entry {
+      case .command(.heal), .command(.lose): true
+      default: false
+      }
     }
   }
 }

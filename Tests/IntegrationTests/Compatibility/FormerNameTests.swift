@@ -2,7 +2,7 @@ import Foundation
 import Language
 import Testing
 
-@Suite struct `Demo and topic names from earlier releases` {
+@Suite struct `Former names of demos and topics in stored files` {
   let scratch: ScratchDirectory
 
   init() throws { scratch = try ScratchDirectory() }
@@ -29,7 +29,7 @@ import Testing
     let names = try linesFromEarlierRelease(release, of: "demos.txt")
     #expect(names.count > 150)
     for name in names {
-      let currentName = RenamedDemos.currentName(for: name)
+      let currentName = FormerNames.currentDemo(for: name)
       #expect(
         FileManager.default.fileExists(atPath: RepositoryFiles.path("demos/\(currentName).pbft")))
       #expect(currentName.prefix { $0 != "-" } == name.prefix { $0 != "-" })
@@ -46,39 +46,30 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    "19-amnesia", "demos/19-amnesia.pbft", RepositoryFiles.path("demos/19-amnesia.pbft"),
-  ])
-  func `commands still accept the old name or path of a renamed demo`(name: String)
-    throws
-  {
-    #expect(try run("run '\(name)'") == run("run 19-lost-disk"))
-    let output = try run("--plain --no-journal", input: "open \"\(name)\"\\nload \"\(name)\"\\n")
-    #expect(output.contains("opened: ") && output.contains("loaded: "), "\(output)")
-  }
-
-  @Test func `if a local file has the old name of a built-in demo, the local file is run`()
-    throws
-  {
-    _ = try scratch.file("title \"My edit\"\nrequest alice get x\n", "19-amnesia.pbft")
-    #expect(try run("demos --copy .").contains(", 1 already existed"))
-    #expect(!FileManager.default.fileExists(atPath: scratch.path + "/19-lost-disk.pbft"))
-    #expect(try run("run 19-amnesia").contains("My edit"))
-  }
-
   @Test func `a lesson can refer to a renamed prerequisite lesson by the old name`() throws {
     let lesson = try RepositoryFiles.text(of: "demos/31-leader-change-compared.pbft")
       .replacing("30-leader-crash-compared", with: "30-alike")
     #expect(lesson.contains("needs 30-alike"))
     _ = try run("check \(scratch.file(lesson))")
+
+    let scenario = try Scenario(parsing: lesson)
+    #expect(scenario.metadata.prerequisites == ["30-leader-crash-compared"])
+    // Journals store a hash of this text.
+    #expect(scenario.text.contains("needs 30-alike\n"))
   }
 
-  @Test(arguments: ["17-a-number-for-nobody", "17-force-a-null-request"])
-  func `a submission is graded the same way under an exercise's old and new names`(name: String)
-    throws
-  {
+  @Test func `a lecture can name a renamed lesson, but the command line cannot`() throws {
+    let outputs = try ["19-amnesia", "19-lost-disk"].map {
+      try run("run \(scratch.file("title \"Disks\"\npart \($0)\n", "week.pbft"))")
+    }
+    #expect(outputs[0] == outputs[1])
+    #expect(try Program.run("run 19-amnesia").status == 2)
+  }
+
+  @Test func `a seed that is derived from a file's name stays the same across releases`() throws {
     _ = try scratch.file("lose PREPARE *>* v0 n1\n", "anna.txt")
-    let report = try run("grade exercises/\(name) anna.txt --seed-from file --format json")
+    let report = try run(
+      "grade exercises/17-force-a-null-request anna.txt --seed-from file --format json")
     #expect(report.matches(of: #/"step":(\d+)/#).map(\.output.1) == ["133", "241"])
   }
 
@@ -97,7 +88,7 @@ import Testing
     _ = try scratch.file(
       "solved 1\n02-two-and-two 1\n17-a-number-for-nobody 3\nmine 2\n", "pbftscope/solved")
     let output = try run(
-      "17-a-number-for-nobody --plain", input: "\\nlose PREPARE *>* v0 n1\\nrun 20s\\n")
+      "17-force-a-null-request --plain", input: "\\nlose PREPARE *>* v0 n1\\nrun 20s\\n")
     #expect(output.replacing("\n", with: " ").contains("; 2 of "), "\(output)")
     #expect(
       try scratch.text(of: "pbftscope/solved")

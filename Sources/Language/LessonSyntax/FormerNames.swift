@@ -1,27 +1,33 @@
-/// The names that built-in lessons and exercises had in earlier releases, all of which still work.
-package enum RenamedDemos {
+/// Translates the names of demos and topics that stored files of earlier releases contain.
+///
+/// It serves `topic`, `needs` and `part` lines, and the list of solved exercises. A name that the
+/// user types is never translated.
+package enum FormerNames {
   /// Replaces a former demo name with the current one, keeping any folder and file extension.
   ///
   /// Any other name or path is returned unchanged.
-  package static func currentName(for path: String) -> String {
-    replacingName(in: path) { currentNames[$0] } ?? path
-  }
-
-  /// Returns the path that a demo had before it was renamed, or nil if it was never renamed.
-  package static func formerName(for path: String) -> String? {
-    replacingName(in: path) { name in currentNames.first { $0.value == name }?.key }
-  }
-
-  private static func replacingName(in path: String, with replacement: (String) -> String?)
-    -> String?
-  {
+  package static func currentDemo(for path: String) -> String {
     let start: String.Index = path.lastIndex(of: "/").map(path.index(after:)) ?? path.startIndex
     let name: Substring = path[start...].prefix { $0 != "." }
-    return replacement(String(name)).map { "\(path[..<start])\($0)\(path[name.endIndex...])" }
+    return demos[String(name)].map { "\(path[..<start])\($0)\(path[name.endIndex...])" } ?? path
   }
 
+  /// The topic for each former keyword.
+  static let topics: [String: CourseTopic] = [
+    "intersection": .quorumIntersection,
+    "messages": .messageCost,
+    "prepares": .prepareQuorum,
+    "tallies": .voteCounts,
+    "conditions": .prePrepareChecks,
+    "recomputing": .newViewChecks,
+    "once-only": .exactlyOnce,
+    "joining": .viewChangeTriggers,
+    "dark": .backupIgnoredByPrimary,
+    "others": .otherProtocols,
+  ]
+
   /// The current name for each former name.
-  private static let currentNames: [String: String] = [
+  private static let demos: [String: String] = [
     // Lessons
     "10-reading-o": "10-computing-set-o",
     "18-no-villain": "18-no-byzantine-replica",
