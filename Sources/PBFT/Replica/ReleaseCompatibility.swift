@@ -1,6 +1,6 @@
-/// An earlier release of this program.
+/// A release that the setting `compat=` accepts.
 ///
-/// The setting `compat=` emulates a release, so that sessions saved by it replay unchanged.
+/// The setting emulates a release, so that sessions saved by it replay unchanged.
 /// ``EarlierBehaviour`` lists the differences, which mostly concern timers and how lagging replicas
 /// catch up. The emulation never restores a safety defect.
 package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
@@ -54,6 +54,8 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
 }
 
 /// A behaviour of earlier releases that is emulated to replay their saved sessions.
+///
+/// The list is closed: a session that a later fix changes opens whole, and reports the difference.
 package enum EarlierBehaviour: Sendable, CaseIterable {
   /// The view-change timeout doubles with each new view, until the replica executes a request.
   case doublingTimeoutPerView
