@@ -14,7 +14,7 @@ jobs:
       - run: apt-get update && apt-get install -y make
       - uses: actions/checkout@v5
       # The linters that Ubuntu lacks come from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -30,6 +30,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: apt-get update && apt-get install -y make
+      - run: sh .ci/pin-dependencies
       - run: make test
 
   macos:
@@ -48,12 +49,13 @@ jobs:
       contents: write
     steps:
       - uses: actions/checkout@v5
+      - run: sh .ci/check-tag "$GITHUB_REF_NAME"
       # The image sets the newest glibc that the archive can need: 2.35.
       - run: >
           docker run --rm -v "$PWD:/pbftscope" -w /pbftscope swift:6.3.1-jammy sh -ec
-          'git config --global safe.directory /pbftscope; apt-get update; apt-get install -y make; make dist'
+          'git config --global safe.directory /pbftscope; apt-get update; apt-get install -y make;
+          sh .ci/pin-dependencies; make dist'
+      # gh uploads the files before it publishes the release, which may be immutable from then on.
       - env:
           GH_TOKEN: ${{ github.token }}
-        run: |
-          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --notes ''
-          gh release upload "$GITHUB_REF_NAME" .build/package/*.tar.gz .build/package/*.deb --clobber
+        run: gh release create "$GITHUB_REF_NAME" .build/package/*.tar.gz .build/package/*.deb --verify-tag --notes ''
