@@ -110,11 +110,12 @@ let package = Package(
       name: "FileFormats", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
       swiftSettings: warm),
     .target(name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot),
+    .target(name: "SoakTest", dependencies: ["PBFT", "Simulation", "Search"], swiftSettings: hot),
     .target(
       name: "Teaching",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "FileFormats",
+        "FileFormats",
       ],
       swiftSettings: cold),
     .target(
@@ -160,7 +161,8 @@ let package = Package(
       name: "pbftscope",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "AttackExplanations", "Teaching", "FileFormats", "Questions", "Cells", "Screens",
+        "Search", "SoakTest", "AttackExplanations", "Teaching", "FileFormats", "Questions", "Cells",
+        "Screens",
         "RunExport", "Terminal", "Platform", argumentParser,
       ],
       // SwiftPM plans a build again only if a target's folder changes. With this link in the folder,
@@ -175,20 +177,20 @@ let package = Package(
       name: "SimulationTests",
       dependencies: [
         "PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Explanations", "Scenarios",
-        "Search", "FileFormats", "SeedSupport",
+        "Search", "SoakTest", "FileFormats", "SeedSupport",
       ],
       swiftSettings: cold),
     .testTarget(
       name: "SearchTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search",
+        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "SoakTest",
         "AttackExplanations", "SeedSupport", "pbftscope",
       ],
       swiftSettings: cold),
     .testTarget(
       name: "TeachingTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "Teaching",
+        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "SoakTest", "Teaching",
         "FileFormats", "SeedSupport",
       ],
       swiftSettings: cold),
@@ -198,7 +200,8 @@ let package = Package(
       name: "IntegrationTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "Teaching", "FileFormats", "Questions", "Cells", "Screens", "RunExport",
+        "Search", "SoakTest", "Teaching", "FileFormats", "Questions", "Cells", "Screens",
+        "RunExport",
         "SeedSupport", "GoldenSupport", "TmuxSupport", "pbftscope",
       ],
       exclude: [
@@ -210,7 +213,7 @@ let package = Package(
       name: "LanguageTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "Cells", "Screens", "SeedSupport",
+        "Cells", "Screens", "SeedSupport",
       ],
       swiftSettings: cold),
     // A program that draws, echoes keys and crashes on demand, for TerminalTests to run.
@@ -238,7 +241,7 @@ let package = Package(
       name: "ScreensTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "Search", "Questions", "Cells", "Screens", "SeedSupport", "GoldenSupport",
+        "Search", "SoakTest", "Questions", "Cells", "Screens", "SeedSupport", "GoldenSupport",
       ],
       exclude: ["Golden"], swiftSettings: cold),
   ]

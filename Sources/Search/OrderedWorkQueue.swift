@@ -1,15 +1,16 @@
 internal import Dispatch
+internal import Simulation
 
 /// The accumulated result of a search.
 ///
 /// The search is split into numbered units of work, whose outcomes are recorded in numerical order.
-protocol SearchAccumulator: Sendable {
-  associatedtype Outcome: Sendable
+package protocol SearchAccumulator: Sendable {
+  associatedtype UnitResult: Sendable
 
   /// Whether `outcome` makes all later units of work unnecessary.
-  static func endsSearch(_ outcome: Outcome) -> Bool
+  static func endsSearch(_ outcome: UnitResult) -> Bool
 
-  mutating func record(_ outcome: Outcome)
+  mutating func record(_ outcome: UnitResult)
 }
 
 extension SearchAccumulator {
@@ -20,9 +21,9 @@ extension SearchAccumulator {
   ///   - jobs: How many units may be in progress at once.
   ///   - isOver: Returns true to stop the search. It is never called concurrently.
   ///   - work: Runs one unit. It should stop when its `isCancelled` argument returns true.
-  mutating func run(
+  package mutating func run(
     _ units: StrideTo<Int>, jobs: Int, until isOver: @escaping (Self) -> Bool,
-    work: @Sendable (_ unit: Int, _ isCancelled: () -> Bool) -> Outcome
+    work: @Sendable (_ unit: Int, _ isCancelled: () -> Bool) -> UnitResult
   ) {
     let queue: OrderedWorkQueue<Self> = OrderedWorkQueue(units, self, isOver)
     DispatchQueue.concurrentPerform(iterations: jobs) { _ in
@@ -49,7 +50,7 @@ private final class OrderedWorkQueue<Accumulator: SearchAccumulator>: @unchecked
   /// recorded.
   private var (startedCount, recordedCount): (Int, Int) = (0, 0)
   /// The outcomes that are waiting for an earlier unit to finish, keyed by their unit's position.
-  private var pendingOutcomes: [Int: Accumulator.Outcome] = [:]
+  private var pendingOutcomes: [Int: Accumulator.UnitResult] = [:]
   /// The queue position of the earliest work unit whose outcome ends the search; `Int.max` until
   /// such a unit is found.
   private var lastNeededPosition: Int = .max
@@ -82,7 +83,7 @@ private final class OrderedWorkQueue<Accumulator: SearchAccumulator>: @unchecked
     serialQueue.sync { position > lastNeededPosition || shouldStop(accumulator) }
   }
 
-  func finishUnit(_ position: Int, _ outcome: Accumulator.Outcome) {
+  func finishUnit(_ position: Int, _ outcome: Accumulator.UnitResult) {
     serialQueue.sync {
       if Accumulator.endsSearch(outcome) { lastNeededPosition = min(position, lastNeededPosition) }
       pendingOutcomes[position] = outcome

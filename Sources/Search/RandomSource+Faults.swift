@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 package import Simulation
 
 extension RandomSource {
@@ -6,7 +6,7 @@ extension RandomSource {
   ///
   /// The reconfiguration message EPOCH is excluded, because adding it would change the runs that
   /// existing seeds produce.
-  static let droppableKinds = Message.Kind.all(in: .pbft).filter { $0 != .epoch }
+  package static let droppableKinds = Message.Kind.all(in: .pbft).filter { $0 != .epoch }
 
   /// Returns a Byzantine fault of a random kind, with random details.
   package mutating func faultSpecification(in world: World) -> FaultSpecification {
@@ -16,7 +16,8 @@ extension RandomSource {
   /// Returns a Byzantine fault of the given kind, with a random parameter if it takes one.
   ///
   /// The fault is sometimes limited to random receivers, sequence numbers or views.
-  mutating func faultSpecification(_ kind: FaultKind, in world: World) -> FaultSpecification {
+  package mutating func faultSpecification(_ kind: FaultKind, in world: World) -> FaultSpecification
+  {
     let replicas = world.machines
     let optimisationMessageKinds: [Message.Kind] = Message.Kind.all(under: world.settings).filter(
       Message.Kind.optionalPBFTKinds.contains)
@@ -43,8 +44,15 @@ extension RandomSource {
         views: chance(percent: 15) ? View(firstView)...View(firstView + 3) : nil))
   }
 
+  /// Returns a partition command that randomly assigns each principal to one of two groups.
+  package mutating func partition(of principals: [Principal]) -> Command {
+    var sides: [[Principal]] = [[], []]
+    for principal in principals { sides[chance(percent: 50) ? 0 : 1].append(principal) }
+    return .partition(sides)
+  }
+
   /// Returns a random client fault that the settings allow.
-  mutating func clientFault(in world: World) -> ClientFault {
+  package mutating func clientFault(in world: World) -> ClientFault {
     let replicas: [ReplicaID] = world.machines
     if world.settings.requestsUseMACs, chance(percent: 40) {
       let receivers: [ReplicaID] = replicas.filter { _ in chance(percent: 50) }
@@ -70,7 +78,9 @@ extension RandomSource {
   /// If the replica `target` is not a member yet, the change adds it. The result is nil if nothing
   /// would change, or if the new cluster would have an invalid size or more than f Byzantine
   /// members.
-  mutating func reconfiguration(of world: World, around target: ReplicaID) -> MembershipChange? {
+  package mutating func reconfiguration(of world: World, around target: ReplicaID)
+    -> MembershipChange?
+  {
     let members: [ReplicaID] = world.members.primaryOrder
     let leavingReplicas: [ReplicaID] =
       switch integerBelow(10) {

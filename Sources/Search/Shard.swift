@@ -24,7 +24,7 @@ package struct Shard: Hashable, Sendable, CustomStringConvertible {
   package var description: String { "\(number)/\(count)" }
 
   /// Returns the indices in `0..<total` of the work units that belong to this shard.
-  func workUnitIndices(below total: Int) -> StrideTo<Int> {
+  package func workUnitIndices(below total: Int) -> StrideTo<Int> {
     stride(from: number - 1, to: total, by: count)
   }
 }

@@ -1,8 +1,8 @@
 import Language
 import PBFT
 import Scenarios
-import Search
 import Simulation
+import SoakTest
 import Testing
 
 @testable import pbftscope
@@ -53,7 +53,7 @@ import Testing
     let disabledRules: RuleSet = [.timeout, .resend, .reconnect]
     let longRun = RandomWalk.outcome(of: 16_000, rulesOff: disabledRules)
     #expect(
-      longRun.statistics.abandonedRunCount == 1 && longRun.statistics.stepCount >= Trial.maxSteps)
+      longRun.statistics.abandonedRunCount == 1 && longRun.statistics.stepCount >= SoakRun.maxSteps)
     #expect(longRun.isSuccess && longRun.problemDescriptions.isEmpty)
     var pollCount = 0
     var campaign = FuzzCampaign(rulesOff: disabledRules)
@@ -62,7 +62,7 @@ import Testing
       return pollCount > 10
     }
     #expect(campaign.statistics.runCount == 1 && campaign.statistics.abandonedRunCount == 1)
-    #expect(campaign.statistics.stepCount < Trial.maxSteps / 10)
+    #expect(campaign.statistics.stepCount < SoakRun.maxSteps / 10)
   }
 
   @Test(arguments: [Rule.committed, .proofsInViewChange])

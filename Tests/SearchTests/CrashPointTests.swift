@@ -5,7 +5,7 @@ import SeedSupport
 import Simulation
 import Testing
 
-@testable import Search
+@testable import SoakTest
 @testable import pbftscope
 
 /// Tries every set of faults for up to four replicas, and a random set for five to seven.
@@ -42,8 +42,8 @@ import Testing
   func `the sets of faults are all the largest that are tolerated`(
     settings: String, setCount: Int, size: Int
   ) throws {
-    let trial = Trial(try Scenario(parsing: "world \(settings)\n").configuration)
-    let choice = LastingFaults.Choice(trial: trial, requestedMembers: nil)
+    let soakRun = SoakRun(try Scenario(parsing: "world \(settings)\n").configuration)
+    let choice = LastingFaults.Choice(soakRun: soakRun, requestedMembers: nil)
     let sets = Set(choice.largestSets())
     #expect(
       sets.count == setCount && sets.allSatisfy { $0.crashed.count + $0.silent.count == size })

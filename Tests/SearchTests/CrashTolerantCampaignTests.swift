@@ -1,7 +1,7 @@
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @testable import pbftscope

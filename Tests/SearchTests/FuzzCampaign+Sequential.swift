@@ -1,6 +1,6 @@
 import PBFT
 
-@testable import Search
+@testable import SoakTest
 
 extension FuzzCampaign {
   /// Performs one random run per seed, sequentially, until `shouldStop` returns true.

@@ -1,8 +1,8 @@
 import Language
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @testable import pbftscope
@@ -59,9 +59,10 @@ import Testing
     // A failing run is saved as a scenario, so each of its commands must survive printing and
     // parsing.
     let lines =
-      ["world " + oldReleaseRun.world.configuration.text] + oldReleaseRun.trial.commands.map(\.text)
+      ["world " + oldReleaseRun.world.configuration.text]
+      + oldReleaseRun.soakRun.commands.map(\.text)
     let savedScenario = try Scenario(parsing: lines.joined(separator: "\n"))
     #expect(
-      savedScenario.lines.map(\.statement) == oldReleaseRun.trial.commands.map { .command($0) })
+      savedScenario.lines.map(\.statement) == oldReleaseRun.soakRun.commands.map { .command($0) })
   }
 }

@@ -1,6 +1,6 @@
 import PBFT
-import Search
 import Simulation
+import SoakTest
 import Testing
 
 @Suite struct `Fault injection in random runs` {
@@ -20,12 +20,12 @@ import Testing
       if seed < 4 {
         var repeatedRun = RandomWalk(seed: seed)
         repeatedRun.injectFaults()
-        #expect(repeatedRun.trial.commands == randomRun.trial.commands, "PBFT_SEED=\(seed)")
+        #expect(repeatedRun.soakRun.commands == randomRun.soakRun.commands, "PBFT_SEED=\(seed)")
       }
       #expect(
         randomRun.byzantineReplicas.count <= randomRun.world.cluster.faultsTolerated,
         "PBFT_SEED=\(seed)")
-      for command in randomRun.trial.commands {
+      for command in randomRun.soakRun.commands {
         switch command {
         case .misbehave(_, let fault): replicaFaults.insert(fault.kind)
         case .misbehaveClient(_, let fault): clientFaults.insert(fault.keyword)

@@ -1,6 +1,6 @@
 import PBFT
-import Search
 import Simulation
+import SoakTest
 
 /// A naive checker of the protocol invariants, against which tests compare the incremental
 /// `InvariantChecker`.
@@ -28,7 +28,7 @@ struct ReferenceProtocolChecker {
   init(_ walk: RandomWalk) {
     serviceChecker = ReferenceServiceChecker(faultyClient: walk.faultyClient)
     record(
-      walk.trial.traceEvents.filter {
+      walk.soakRun.traceEvents.filter {
         switch $0.kind {
         case .observed(.replica(let replica), _), .send(_, _, .replica(let replica), _, _),
           .receive(_, _, _, .replica(let replica), _):

@@ -1,7 +1,7 @@
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @Suite struct `Real Ed25519 signatures compared with simulated signatures` {
@@ -13,9 +13,9 @@ import Testing
       randomWalk.injectFaults()
       var configuration = randomWalk.world.configuration
       configuration.scheme = .ed25519
-      var ed25519Run = Trial(configuration, keepingTraceEvents: true)
-      for command in randomWalk.trial.commands { ed25519Run.attempt(command) }
-      let eventsMatch = ed25519Run.traceEvents == randomWalk.trial.traceEvents
+      var ed25519Run = SoakRun(configuration, keepingTraceEvents: true)
+      for command in randomWalk.soakRun.commands { ed25519Run.attempt(command) }
+      let eventsMatch = ed25519Run.traceEvents == randomWalk.soakRun.traceEvents
       #expect(
         eventsMatch && ed25519Run.world.stateHash == randomWalk.world.stateHash, "seed \(seed)")
       for case .receive(_, let message, _, _, let result) in ed25519Run.traceEvents.map(\.kind) {

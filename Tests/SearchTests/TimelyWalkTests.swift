@@ -5,7 +5,7 @@ import SeedSupport
 import Simulation
 import Testing
 
-@testable import Search
+@testable import SoakTest
 @testable import pbftscope
 
 @Suite struct `Random runs on timely links` {
@@ -59,9 +59,9 @@ import Testing
         request alice get x
         run 5s
         """)
-    var trial = Trial(scenario.configuration, mixed: true)
-    for command in scenario.commands { trial.attempt(command) }
-    #expect(trial.world.holds(.refused(.clockNear, .anyCorrect)))
-    #expect(trial.lateProposals.views.map(\.number) == views)
+    var soakRun = SoakRun(scenario.configuration, mixed: true)
+    for command in scenario.commands { soakRun.attempt(command) }
+    #expect(soakRun.world.holds(.refused(.clockNear, .anyCorrect)))
+    #expect(soakRun.lateProposals.views.map(\.number) == views)
   }
 }

@@ -5,7 +5,7 @@ internal import Simulation
 /// An attack plan is a script of faults. Some plans are random variations of an earlier plan in the
 /// batch that nearly succeeded. Batches are independent, so running them in parallel does not
 /// change their plans.
-struct AttackPlanBatch: Sendable {
+package struct AttackPlanBatch: Sendable {
   static let size: Int = 250
   /// The number of successful attacks after which the batch stops.
   ///

@@ -100,9 +100,11 @@ package struct AttackSearch: SearchAccumulator {
     while !isOver { advanceSearch() }
   }
 
-  static func endsSearch(_ batch: AttackPlanBatch) -> Bool { !batch.successfulPlans.isEmpty }
+  package static func endsSearch(_ batch: AttackPlanBatch) -> Bool {
+    !batch.successfulPlans.isEmpty
+  }
 
-  mutating func record(_ batch: AttackPlanBatch) {
+  package mutating func record(_ batch: AttackPlanBatch) {
     finishedBatchTotals = (
       finishedBatchTotals.plans + batch.triedPlanCount, finishedBatchTotals.steps + batch.stepCount
     )

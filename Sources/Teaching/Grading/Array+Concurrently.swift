@@ -1,5 +1,5 @@
 internal import Dispatch
-internal import Search
+internal import Simulation
 
 extension [Int] {
   /// Calls `body` in parallel for each index below `count`, and returns the results in index order.

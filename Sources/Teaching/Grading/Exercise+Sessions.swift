@@ -1,7 +1,6 @@
 internal import Language
 internal import PBFT
 internal import Scenarios
-internal import Search
 internal import Simulation
 
 /// Grading of saved sessions, by replaying the student's commands from the original exercise's

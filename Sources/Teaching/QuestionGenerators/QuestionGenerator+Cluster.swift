@@ -1,6 +1,5 @@
 internal import Evidence
 internal import PBFT
-internal import Search
 internal import Simulation
 
 /// Quiz questions about cluster and quorum sizes, the primary of a view, and message counts.

@@ -1,7 +1,6 @@
 internal import Evidence
 internal import Explanations
 internal import PBFT
-internal import Search
 internal import Simulation
 
 /// Questions about single messages, and about clients (§4.1, §4.2).

@@ -2,7 +2,6 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Search
 internal import Simulation
 
 /// Questions about the phases, votes and watermarks of sequence numbers at one replica (§4.2).

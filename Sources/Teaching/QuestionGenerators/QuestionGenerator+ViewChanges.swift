@@ -2,7 +2,6 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Search
 internal import Simulation
 
 /// Questions about checkpoints and view changes (§4.3, §4.4).

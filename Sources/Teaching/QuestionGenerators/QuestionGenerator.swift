@@ -2,7 +2,6 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Search
 internal import Simulation
 
 /// Generates quiz questions about a cluster's current state, and about what would happen next.

@@ -1,6 +1,5 @@
 internal import PBFT
 internal import Scenarios
-internal import Search
 package import Simulation
 
 /// Generates a series of questions about a cluster; the same state and seed always give the same

@@ -1,6 +1,6 @@
 package import PBFT
 package import Scenarios
-internal import Search
+internal import Simulation
 
 /// A generated question about one state of the cluster, with its answer.
 package struct QuizItem: Hashable, Sendable {

@@ -1,6 +1,5 @@
 internal import Evidence
 package import Language
-internal import Search
 internal import Simulation
 
 /// The kinds of quiz questions that can be generated from a state of the cluster.

@@ -1,7 +1,7 @@
 internal import Dispatch
 internal import Language
 internal import RunExport
-internal import Search
+internal import Simulation
 
 /// An export that is computed on another thread, so that the event loop can go on reading input.
 final class BackgroundExport: @unchecked Sendable {

@@ -1,6 +1,6 @@
 internal import PBFT
-internal import Search
 internal import Simulation
+internal import SoakTest
 
 /// Benchmarks for generating successor states in a state-space search, and for running random
 /// simulations.

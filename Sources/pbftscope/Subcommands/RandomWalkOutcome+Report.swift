@@ -1,8 +1,8 @@
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Search
 internal import Simulation
+internal import SoakTest
 
 extension RandomWalkOutcome {
   /// One sentence for each invariant violation, and one more if the run stopped making progress.

@@ -5,6 +5,7 @@ internal import PBFT
 internal import Platform
 internal import Search
 internal import Simulation
+internal import SoakTest
 
 /// `pbftscope soak`: runs simulations with random faults until one fails, or a limit on time or
 /// seeds is reached.
@@ -25,7 +26,7 @@ struct Soak: ParsableCommand {
       The reduction has the same time limit as the search.
 
       A simulation counts as abandoned, not failed, if it is still running when the time is up, or if it takes more than \
-      \(Trial.maxSteps) steps (\(Trial.maxStepsWithOptionalFeatures) with --mixed).
+      \(SoakRun.maxSteps) steps (\(SoakRun.maxStepsWithOptionalFeatures) with --mixed).
 
       The exit code is 0 if no simulation failed, 1 if one did, and 2 for an invalid \
       argument. On SIGTERM, the result so far is printed first.

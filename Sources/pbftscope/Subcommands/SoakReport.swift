@@ -3,6 +3,7 @@ internal import Language
 internal import PBFT
 internal import Search
 internal import Simulation
+internal import SoakTest
 
 /// The report of a soak test (many runs with random faults), as lines of text or as JSON.
 struct SoakReport {

@@ -9,11 +9,13 @@ import Testing
     // PBFT re-exports Replication.
     "PBFT": ["Replication"],
     "CrashTolerant": ["PBFT"],
-    "Simulation": ["PBFT", "CrashTolerant"],
+    // The C library starts the threads of `withLargeStack`.
+    "Simulation": ["PBFT", "CrashTolerant", "Glibc", "Musl", "Darwin"],
     "Evidence": ["PBFT", "CrashTolerant", "Simulation"],
     "Language": ["PBFT", "Simulation"],
     "PromptLanguage": ["PBFT", "Simulation", "Language"],
-    "Search": ["PBFT", "Simulation", "Dispatch", "Glibc", "Musl", "Darwin"],
+    "Search": ["PBFT", "Simulation", "Dispatch"],
+    "SoakTest": ["PBFT", "Simulation", "Search"],
     "Explanations": ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
     "AttackExplanations": ["PBFT", "Simulation", "Evidence", "Language", "Explanations", "Search"],
     "Scenarios": [
@@ -23,7 +25,7 @@ import Testing
     "FileFormats": ["PBFT", "Simulation", "Language", "Cells"],
     "Teaching": [
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-      "Search", "FileFormats", "Dispatch",
+      "FileFormats", "Dispatch",
     ],
     "Questions": [
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
@@ -41,7 +43,7 @@ import Testing
     "Platform": ["FoundationEssentials", "Foundation", "Glibc", "Musl"],
     "pbftscope": [
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-      "Search", "AttackExplanations", "Teaching", "FileFormats", "Questions", "Cells",
+      "Search", "SoakTest", "AttackExplanations", "Teaching", "FileFormats", "Questions", "Cells",
       "Screens", "RunExport", "Terminal", "Platform", "ArgumentParser", "Dispatch",
     ],
     // A build plugin.

@@ -6,9 +6,9 @@ import GoldenSupport
 import Language
 import PBFT
 import RunExport
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @testable import Screens

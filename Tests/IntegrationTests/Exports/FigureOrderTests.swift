@@ -2,7 +2,6 @@ import Foundation
 import Language
 import PBFT
 import Screens
-import Search
 import SeedSupport
 import Simulation
 import Testing

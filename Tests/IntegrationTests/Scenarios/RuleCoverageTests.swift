@@ -3,9 +3,9 @@ import Explanations
 import Foundation
 import GoldenSupport
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @Suite struct `Rule coverage of the test scenarios` {
@@ -25,7 +25,7 @@ import Testing
     for seed in Seeds.sweep(1...60) {
       var randomRun = RandomWalk(seed: seed, keepingTraceEvents: true)
       randomRun.runToCompletion()
-      for traceEvent in randomRun.trial.traceEvents { reportedValueKinds.record(traceEvent) }
+      for traceEvent in randomRun.soakRun.traceEvents { reportedValueKinds.record(traceEvent) }
     }
     for (rule, values) in reportedValueKinds.mismatches {
       Issue.record("\(rule.name) declares \(rule.quantities), and carries \(values)")

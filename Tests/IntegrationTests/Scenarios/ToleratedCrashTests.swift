@@ -3,9 +3,9 @@ import Explanations
 import Language
 import PBFT
 import Scenarios
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @Suite struct `Progress after tolerated crashes` {

@@ -1,7 +1,6 @@
 import Language
 import PBFT
 import Scenarios
-import Search
 import SeedSupport
 import Simulation
 import Testing

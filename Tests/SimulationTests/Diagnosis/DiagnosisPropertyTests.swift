@@ -2,7 +2,6 @@ import Evidence
 import Explanations
 import Language
 import PBFT
-import Search
 import SeedSupport
 import Simulation
 import Testing

@@ -1,7 +1,7 @@
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @testable import Evidence
@@ -16,7 +16,7 @@ import Testing
       var randomWalk = RandomWalk(seed: seed)
       randomWalk.injectFaults(rounds: 80)
       var history = History(randomWalk.world.configuration)
-      for command in randomWalk.trial.commands where history.step < 700 {
+      for command in randomWalk.soakRun.commands where history.step < 700 {
         try history.perform(command)
       }
       history.seek(min(history.step, 700))

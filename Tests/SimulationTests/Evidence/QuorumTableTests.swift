@@ -1,6 +1,5 @@
 import Evidence
 import PBFT
-import Search
 import SeedSupport
 import Simulation
 import Testing

@@ -2,9 +2,9 @@ import Evidence
 import Explanations
 import Language
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 /// Checks in random runs that the program explains why each request is waiting.

@@ -2,9 +2,9 @@ import Evidence
 import Explanations
 import Language
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 /// Tests the untried commands of a `Reason`, among which a diagnosis looks for a remedy.

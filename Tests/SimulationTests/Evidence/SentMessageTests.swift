@@ -1,8 +1,8 @@
 import Evidence
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @Suite struct `Tracing a sent message through the history` {
@@ -14,7 +14,7 @@ import Testing
     randomRun.injectFaults(rounds: rounds)
     var history = History(randomRun.world.configuration)
     var allEvents: [TraceEvent] = []
-    for command in randomRun.trial.commands {
+    for command in randomRun.soakRun.commands {
       if let events = try? history.perform(command) { allEvents += events }
     }
     return (history, allEvents)

@@ -2,9 +2,9 @@ import Evidence
 import Explanations
 import Language
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 /// Recomputes the numbers in explanatory sentences from the replicas' state, independently of the

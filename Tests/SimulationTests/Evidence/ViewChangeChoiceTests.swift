@@ -1,7 +1,6 @@
 import Evidence
 import Language
 import PBFT
-import Search
 import SeedSupport
 import Simulation
 import Testing

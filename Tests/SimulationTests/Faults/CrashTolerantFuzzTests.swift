@@ -1,6 +1,5 @@
 import CrashTolerant
 import PBFT
-import Search
 import SeedSupport
 @testable import Simulation
 import Testing

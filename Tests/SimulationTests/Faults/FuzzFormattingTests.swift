@@ -1,8 +1,8 @@
 import Explanations
 import FileFormats
 import PBFT
-import Search
 import SeedSupport
+import SoakTest
 import Testing
 
 @testable import Simulation

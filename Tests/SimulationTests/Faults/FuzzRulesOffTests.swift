@@ -1,7 +1,7 @@
 import PBFT
-import Search
 import SeedSupport
 @testable import Simulation
+import SoakTest
 import Testing
 
 /// Checks that invalid messages do not crash the program when the rules that would reject them are

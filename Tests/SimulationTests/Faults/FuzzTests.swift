@@ -1,7 +1,7 @@
 import PBFT
-import Search
 import SeedSupport
 @testable import Simulation
+import SoakTest
 import Testing
 
 @Suite struct `Fuzzing replicas with Byzantine messages` {

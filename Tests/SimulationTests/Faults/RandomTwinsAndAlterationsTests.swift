@@ -1,5 +1,4 @@
 import PBFT
-import Search
 import SeedSupport
 import Simulation
 import Testing

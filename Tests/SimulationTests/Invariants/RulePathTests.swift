@@ -1,6 +1,6 @@
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @testable import PBFT

@@ -1,7 +1,7 @@
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 /// Compares the simulation's incremental count of sent messages with a count over the whole trace.
@@ -14,7 +14,7 @@ import Testing
     var randomRun = RandomWalk(seed: seed)
     randomRun.injectFaults(rounds: 60)
     var history = History(randomRun.world.configuration)
-    for command in randomRun.trial.commands { _ = try? history.perform(command) }
+    for command in randomRun.soakRun.commands { _ = try? history.perform(command) }
     let messagesByStep = history.traceEvents(in: 1...history.end).map { events in
       events.compactMap { traceEvent -> LinkPattern? in
         guard case .send(_, let message, let from, let to, _) = traceEvent.kind else { return nil }

@@ -1,6 +1,6 @@
 import PBFT
-import Search
 import Simulation
+import SoakTest
 
 /// The kinds of cluster into which tests inject random faults: reconfigurable PBFT, Viewstamped
 /// Replication and Multi-Paxos.

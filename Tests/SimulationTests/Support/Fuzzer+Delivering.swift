@@ -1,5 +1,4 @@
 import PBFT
-import Search
 @testable import Simulation
 
 extension Fuzzer {

@@ -1,5 +1,4 @@
 import PBFT
-import Search
 import Simulation
 
 /// Generates random protocol messages, many of them invalid.

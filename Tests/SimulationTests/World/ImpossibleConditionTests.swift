@@ -4,6 +4,7 @@ import Scenarios
 import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @Suite struct `A condition that can never hold` {

@@ -1,6 +1,6 @@
 import PBFT
-import Search
 import Simulation
+import SoakTest
 import Testing
 
 @Suite struct `Reproducing runs and revisiting steps` {
@@ -29,7 +29,7 @@ import Testing
     var secondReplay = World(configuration)
     configuration.seed += 1
     var replayWithOtherSeed = World(configuration)
-    for command in randomWalk.trial.commands {
+    for command in randomWalk.soakRun.commands {
       let events = try? replay.perform(command)
       #expect(events == (try? secondReplay.perform(command)))
       _ = try? replayWithOtherSeed.perform(command)

@@ -1,4 +1,4 @@
-import Search
+import SoakTest
 import Testing
 
 @testable import PBFT
@@ -17,7 +17,7 @@ import Testing
     (1...40).map { (seed: UInt64) in
       var randomWalk = RandomWalk(seed: seed, changingMembers: seed % 3 == 0, mixed: seed % 4 != 0)
       if seed % 4 != 0 { randomWalk.injectTargetedFaults() } else { randomWalk.injectFaults() }
-      return states(randomWalk.world.configuration, randomWalk.trial.commands)
+      return states(randomWalk.world.configuration, randomWalk.soakRun.commands)
     }
     + [
       states(Configuration(settings: Settings(of: .vr), scheme: .ideal), workloadCommands),

@@ -1,7 +1,7 @@
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @Suite struct `Equality and hashes of simulation states` {
@@ -66,7 +66,7 @@ import Testing
         if history.step > stepBefore { worlds.append(history.world) }
       }
     }
-    performAndRecord(walk.trial.commands)
+    performAndRecord(walk.soakRun.commands)
     performAndRecord([
       .twin(randomSource.randomElement(of: history.world.cluster.replicas), []),
       .run(.milliseconds(500)),

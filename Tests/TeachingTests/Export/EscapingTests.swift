@@ -1,7 +1,7 @@
 import FileFormats
 import Foundation
-import Search
 import SeedSupport
+import Simulation
 import Testing
 
 #if canImport(FoundationXML)

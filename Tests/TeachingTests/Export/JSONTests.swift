@@ -1,6 +1,6 @@
 import FileFormats
-import Search
 import SeedSupport
+import Simulation
 import Testing
 
 @Suite struct `Reading and comparing JSON` {

@@ -1,7 +1,7 @@
 import Foundation
 import Scenarios
-import Search
 import Simulation
+import SoakTest
 import Teaching
 import Testing
 

@@ -1,9 +1,9 @@
 import Language
 import PBFT
 import Scenarios
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Teaching
 import Testing
 

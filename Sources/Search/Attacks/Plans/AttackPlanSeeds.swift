@@ -1,3 +1,5 @@
+internal import Simulation
+
 /// The random seeds from which an attack plan is generated, with a separate seed for each random
 /// choice in the plan.
 ///

@@ -1,8 +1,8 @@
 import Cells
 import PBFT
-import Search
 import SeedSupport
 import Simulation
+import SoakTest
 import Testing
 
 @testable import Evidence

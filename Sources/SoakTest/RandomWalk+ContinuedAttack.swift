@@ -23,13 +23,13 @@ extension RandomWalk {
       sendFutureViewChanges(attacker)
     }
     guard randomSource.chance(percent: 80) else { return }
-    for replica in trial.correctReplicas where replica.isActive {
+    for replica in soakRun.correctReplicas where replica.isActive {
       attempt(.fire(.replica(replica.id), .viewChange))
     }
   }
 
   private mutating func sendForgedMessage(_ attacker: ReplicaID) {
-    let currentView: View = trial.highestView
+    let currentView: View = soakRun.highestView
     let view: View = View(
       currentView.numberInEpoch + randomSource.integer(in: 0...3), in: currentView.epoch)
     let n: SequenceNumber = world.summary(of: attacker).lastExecuted.next
@@ -54,7 +54,7 @@ extension RandomWalk {
   ///
   /// Finally, the attacker sends the group a VIEW-CHANGE for an even later view.
   private mutating func sendFutureViewChanges(_ attacker: ReplicaID) {
-    let (currentView, members): (View, Membership) = (trial.highestView, world.members)
+    let (currentView, members): (View, Membership) = (soakRun.highestView, world.members)
     let views: [View] = (1...members.cluster.faultsTolerated + 1).map {
       View(currentView.numberInEpoch + $0, in: currentView.epoch)
     }

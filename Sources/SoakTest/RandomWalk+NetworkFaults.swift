@@ -1,4 +1,5 @@
 internal import PBFT
+internal import Search
 internal import Simulation
 
 /// Random network faults, crashes and restarts.

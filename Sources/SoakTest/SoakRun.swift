@@ -3,7 +3,7 @@ package import Simulation
 
 /// A simulation on which commands are attempted: valid ones are performed and recorded, and invalid
 /// ones are skipped.
-package struct Trial: Sendable {
+package struct SoakRun: Sendable {
   /// What a run requires besides the invariants.
   package enum LivenessCheck: Sendable {
     /// The cluster recovers after the faults stop.

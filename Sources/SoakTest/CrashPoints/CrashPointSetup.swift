@@ -1,4 +1,5 @@
 package import PBFT
+internal import Search
 package import Simulation
 
 /// Draws the cluster of a ``CrashPointWalk``, and the commands that lead up to its crash points.
@@ -8,7 +9,7 @@ package struct CrashPointSetup {
     case viewChange, checkpoint, stateTransfer, restart, reconfiguration
   }
 
-  var trial: Trial
+  var soakRun: SoakRun
   var random: RandomSource
   /// The members after the requested reconfiguration, if there is one.
   private(set) var requestedMembers: Membership?
@@ -38,7 +39,7 @@ package struct CrashPointSetup {
       if release == nil { RandomWalk.enableRandomRotation(in: &configuration) }
     }
     configuration.settings.emulatedRelease = release
-    trial = Trial(configuration, checking: .lastingFaults)
+    soakRun = SoakRun(configuration, checking: .lastingFaults)
     makeReplicasUnequal(before: activity)
     start(activity)
     // A second activity can interrupt the first. A restart, for example, erases received votes.
@@ -51,11 +52,11 @@ package struct CrashPointSetup {
   /// Performs the given commands instead of random ones.
   package init(_ configuration: Configuration, commands: [Command]) {
     random = RandomSource(configuration.seed)
-    trial = Trial(configuration, checking: .lastingFaults)
-    for command in commands { trial.attempt(command) }
+    soakRun = SoakRun(configuration, checking: .lastingFaults)
+    for command in commands { soakRun.attempt(command) }
   }
 
-  private var world: World { trial.world }
+  private var world: World { soakRun.world }
 
   private static func settings(of protocol: ReplicationProtocol, _ random: inout RandomSource)
     -> Settings
@@ -74,12 +75,12 @@ package struct CrashPointSetup {
 
   /// Runs requests, in most runs while some replicas are down or messages are lost.
   private mutating func makeReplicasUnequal(before activity: Activity) {
-    trial.attempt(.load(every: .milliseconds(random.randomElement(of: [100, 300]))))
+    soakRun.attempt(.load(every: .milliseconds(random.randomElement(of: [100, 300]))))
     run(milliseconds: 0...800)
     if activity == .stateTransfer || random.chance(percent: 25) {
       let count: Int = random.integer(in: 1...world.cluster.blockingSetSize - 1)
       for replica in random.sample(count, of: world.members.replicas) {
-        trial.attempt(.crash(replica))
+        soakRun.attempt(.crash(replica))
       }
       run(milliseconds: 1_000...6_000)
     }
@@ -92,7 +93,7 @@ package struct CrashPointSetup {
         run(milliseconds: 0...random.randomElement(of: [400, 2_500]))
       }
     }
-    if random.chance(percent: 30) { trial.attempt(.load(every: nil)) }
+    if random.chance(percent: 30) { soakRun.attempt(.load(every: nil)) }
   }
 
   /// The messages that complete a step of the protocol, so that their loss leaves a replica behind.
@@ -113,7 +114,7 @@ package struct CrashPointSetup {
     let percent: Int = random.randomElement(of: [99, 99, 100])
     for kind in finalKinds where random.chance(percent: activity == .reconfiguration ? 40 : 85) {
       for receiver in running where !minority.contains(receiver) {
-        trial.attempt(
+        soakRun.attempt(
           .lose(
             LinkPattern(from: nil, to: .replica(receiver), only: MessageFilter(kind)),
             percent: percent))
@@ -122,7 +123,7 @@ package struct CrashPointSetup {
     // A replica can also enter a view without taking part in the view change.
     if world.settings.protocol == .pbft, random.chance(percent: 40) {
       for replica in minority {
-        trial.attempt(
+        soakRun.attempt(
           .lose(
             LinkPattern(
               from: .replica(replica), to: nil, bothWays: true, only: MessageFilter(.viewChange)),
@@ -141,7 +142,7 @@ package struct CrashPointSetup {
     let percent: Int = random.randomElement(of: [50, 99, 99, 100])
     for receiver in someReplicas() {
       for sender in senders {
-        trial.attempt(
+        soakRun.attempt(
           .lose(LinkPattern(from: sender, to: .replica(receiver), only: messages), percent: percent)
         )
       }
@@ -152,21 +153,21 @@ package struct CrashPointSetup {
     switch activity {
     case .viewChange:
       for replica in world.correctReplicas where random.chance(percent: 85) {
-        trial.attempt(.fire(.replica(replica), .viewChange))
+        soakRun.attempt(.fire(.replica(replica), .viewChange))
       }
     case .checkpoint:
       for _ in 0..<min(world.settings.checkpointInterval, 3) {
-        trial.attempt(.request(ClientID(0), .add(key: "count", amount: 1)))
+        soakRun.attempt(.request(ClientID(0), .add(key: "count", amount: 1)))
       }
     case .stateTransfer:
       for replica in world.machines.filter(world.isCrashed) {
         let losesDisk: Bool = world.settings.protocol.hasRecovery && random.chance(percent: 50)
-        trial.attempt(losesDisk ? .restartEmpty(replica) : .restart(replica))
+        soakRun.attempt(losesDisk ? .restartEmpty(replica) : .restart(replica))
       }
     case .restart:
       for replica in someReplicas() {
-        trial.attempt(.crash(replica))
-        trial.attempt(.restart(replica))
+        soakRun.attempt(.crash(replica))
+        soakRun.attempt(.restart(replica))
       }
     case .reconfiguration: requestReconfiguration()
     }
@@ -178,7 +179,7 @@ package struct CrashPointSetup {
       random.reconfiguration(of: world, around: random.randomElement(of: world.machines))
       ?? world.membershipChange(toggling: spare)
     requestedMembers = world.members.applying(change, since: .zero)
-    trial.attempt(.request(administrator, .members(change)))
+    soakRun.attempt(.request(administrator, .members(change)))
     run(milliseconds: 0...800)
   }
 
@@ -187,6 +188,6 @@ package struct CrashPointSetup {
   }
 
   private mutating func run(milliseconds range: ClosedRange<Int>) {
-    trial.attempt(.run(.milliseconds(random.integer(in: range))))
+    soakRun.attempt(.run(.milliseconds(random.integer(in: range))))
   }
 }

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// The check that no correct replica times out on a correct primary.
-extension Trial {
+extension SoakRun {
   /// Returns a failure if `event` is a correct replica's timeout in a view with a correct primary.
   func unjustifiedTimeout(_ event: TraceEvent) -> LivenessFailure? {
     guard case .observed(.replica(let id), .held(let result)) = event.kind, result.rule == .timeout,

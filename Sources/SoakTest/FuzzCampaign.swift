@@ -1,4 +1,5 @@
 package import PBFT
+package import Search
 internal import Simulation
 
 /// A series of random walks (randomised fault-injection runs), one per seed, with their combined
@@ -76,9 +77,9 @@ package struct FuzzCampaign: SearchAccumulator {
     }
   }
 
-  static func endsSearch(_ outcome: RandomWalkOutcome) -> Bool { !outcome.isSuccess }
+  package static func endsSearch(_ outcome: RandomWalkOutcome) -> Bool { !outcome.isSuccess }
 
-  mutating func record(_ outcome: RandomWalkOutcome) {
+  package mutating func record(_ outcome: RandomWalkOutcome) {
     statistics.add(outcome.statistics)
     if !outcome.isSuccess, outcome.seed <= failure?.seed ?? .max { failure = outcome }
   }

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// The liveness check at a crash point: the links heal, but the faulty replicas never return.
-extension Trial {
+extension SoakRun {
   /// Checks that the pending requests complete, and then new ones for more than a whole window.
   ///
   /// The pending requests come first and alone, because a new request can end a stall.

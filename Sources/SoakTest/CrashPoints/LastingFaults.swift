@@ -7,23 +7,23 @@ struct LastingFaults: Hashable {
   private(set) var silent: ReplicaSet = ReplicaSet()
 
   /// Injects the faults, and restarts every other replica that is down.
-  func inject(into trial: inout Trial) {
-    for replica in trial.world.machines {
-      if crashed.contains(replica) != trial.world.isCrashed(replica) {
-        trial.attempt(crashed.contains(replica) ? .crash(replica) : .restart(replica))
+  func inject(into soakRun: inout SoakRun) {
+    for replica in soakRun.world.machines {
+      if crashed.contains(replica) != soakRun.world.isCrashed(replica) {
+        soakRun.attempt(crashed.contains(replica) ? .crash(replica) : .restart(replica))
       }
-      if silent.contains(replica) { trial.attempt(.silence(replica)) }
+      if silent.contains(replica) { soakRun.attempt(.silence(replica)) }
     }
   }
 
   /// Chooses sets of faults that the cluster tolerates, but would not with one replica more.
   struct Choice {
-    let trial: Trial
+    let soakRun: SoakRun
     /// A future membership, which must tolerate the faults too.
     let requestedMembers: Membership?
 
     func largestSets() -> [LastingFaults] {
-      let machines: [ReplicaID] = trial.world.machines
+      let machines: [ReplicaID] = soakRun.world.machines
       var sets: [LastingFaults] = [LastingFaults()]
       for replica in machines { sets += sets.flatMap { extensions(of: $0, by: replica) } }
       return sets.filter { faults in machines.allSatisfy { extensions(of: faults, by: $0).isEmpty }
@@ -31,7 +31,7 @@ struct LastingFaults: Hashable {
     }
 
     func randomLargestSet(_ random: inout RandomSource) -> LastingFaults {
-      let world: World = trial.world
+      let world: World = soakRun.world
       var order: [ReplicaID] = []
       for replica in world.machines {
         order.insert(replica, at: random.integer(in: 0...order.count))
@@ -54,12 +54,12 @@ struct LastingFaults: Hashable {
       var (withCrash, withSilence): (LastingFaults, LastingFaults) = (faults, faults)
       withCrash.crashed.insert(replica)
       withSilence.silent.insert(replica)
-      return (trial.world.members.contains(replica) ? [withCrash, withSilence] : [withCrash])
+      return (soakRun.world.members.contains(replica) ? [withCrash, withSilence] : [withCrash])
         .filter(areTolerated)
     }
 
     private func areTolerated(_ faults: LastingFaults) -> Bool {
-      var copy: Trial = trial
+      var copy: SoakRun = soakRun
       faults.inject(into: &copy)
       return copy.world.toleratesFaults
         && requestedMembers.map(copy.world.toleratesFaults(among:)) != false

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// Checks that the correct replicas converge after the faults stop, even without new requests.
-extension Trial {
+extension SoakRun {
   /// A legitimate reason why two correct replicas can end in different states.
   enum DivergenceCause: Hashable, Sendable {
     /// A replica lags because an incoming or outgoing message was dropped.

@@ -1,4 +1,5 @@
 internal import PBFT
+internal import Search
 internal import Simulation
 
 /// Random test runs in which one replica suffers most of the faults.

@@ -1,9 +1,10 @@
 internal import PBFT
+internal import Search
 internal import Simulation
 
 /// The recovery checks that the randomised stress test (`soak --mixed`) runs after the network has
 /// healed.
-extension Trial {
+extension SoakRun {
   /// Checks that the cluster recovers from the faults of the randomised stress test.
   ///
   /// - Requests must complete while Byzantine replicas attack.
@@ -11,17 +12,17 @@ extension Trial {
   /// - Clients must reject replies that are forged for an old membership. The replicas have erased
   ///   the keys needed to sign those.
   mutating func checkRecoveryFromMixedFaults(until isOver: () -> Bool) {
-    var trialUnderAttack: Trial = self
-    trialUnderAttack.checkProgressUnderAttack(until: isOver)
-    guard trialUnderAttack.world.violations.isEmpty, trialUnderAttack.livenessFailure == nil else {
-      return self = trialUnderAttack
+    var runUnderAttack: SoakRun = self
+    runUnderAttack.checkProgressUnderAttack(until: isOver)
+    guard runUnderAttack.world.violations.isEmpty, runUnderAttack.livenessFailure == nil else {
+      return self = runUnderAttack
     }
     checkConvergence(until: isOver)
     // Forge replies before submitting more requests. The forgery needs a client that knows only the
     // original membership, and a real reply would tell the client about the new one.
-    var forgedReplyTrial: Trial = self
-    forgedReplyTrial.forgeRepliesFromInitialMembers()
-    guard forgedReplyTrial.world.violations.isEmpty else { return self = forgedReplyTrial }
+    var forgedReplyRun: SoakRun = self
+    forgedReplyRun.forgeRepliesFromInitialMembers()
+    guard forgedReplyRun.world.violations.isEmpty else { return self = forgedReplyRun }
     checkLiveness(until: isOver)
     if livenessFailure == nil, !wasStoppedEarly, world.violations.isEmpty {
       checkCatchUpAfterMissedReconfiguration(until: isOver)

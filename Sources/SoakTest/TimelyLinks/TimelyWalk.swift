@@ -1,4 +1,5 @@
 package import PBFT
+internal import Search
 internal import Simulation
 
 /// A randomised PBFT run in which no correct replica may time out on a correct primary.
@@ -24,7 +25,7 @@ package struct TimelyWalk {
     var run: TimelyWalk = TimelyWalk(
       setup: setup,
       walk: RandomWalk(
-        continuing: Trial(setup.configuration, checking: .timelyLinks),
+        continuing: SoakRun(setup.configuration, checking: .timelyLinks),
         byzantineReplicas: setup.faultyReplicas, randomSource: random))
     run.perform()
     return run.walk.outcome
@@ -41,12 +42,12 @@ package struct TimelyWalk {
       if setup.faults == .crashes { walk.attempt(.crash(replica)) }
     }
     if setup.faults == .noProposals { withhold(MessageFilter(.prePrepare), from: nil) }
-    walk.trial.setupCommandCount = walk.trial.commands.count
+    walk.soakRun.setupCommandCount = walk.soakRun.commands.count
     if let focus = setup.focus { start(with: focus) } else { startAtRandom() }
     // Short runs matter, because further requests help a replica that was left behind.
     let actionCount: Int = random.randomElement(
       of: setup.focus == nil ? [4, 12, 60] : [0, 0, 0, 12])
-    for _ in 0..<actionCount where walk.world.step < Self.stepBudget && !walk.trial.hasFailed {
+    for _ in 0..<actionCount where walk.world.step < Self.stepBudget && !walk.soakRun.hasFailed {
       switch random.integerBelow(20) {
       case 0..<7: submitRequests()
       case 7..<9: changeDelay()
@@ -57,7 +58,7 @@ package struct TimelyWalk {
       walk.attempt(
         .run(Duration(microseconds: random.integer(in: 1...2 * setup.maxDelay.microseconds))))
     }
-    walk.trial.checkRecovery()
+    walk.soakRun.checkRecovery()
   }
 
   private mutating func startAtRandom() {

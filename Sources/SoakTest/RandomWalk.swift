@@ -1,4 +1,5 @@
 package import PBFT
+internal import Search
 package import Simulation
 
 /// A randomised PBFT run: random faults are injected, and then the cluster must recover.
@@ -8,7 +9,7 @@ package import Simulation
 package struct RandomWalk: Sendable {
   package let seed: UInt64
   /// The simulation, with a record of the commands performed on it.
-  package internal(set) var trial: Trial
+  package internal(set) var soakRun: SoakRun
   /// The source of the run's random choices.
   package var randomSource: RandomSource
   /// The replicas that are Byzantine from the start.
@@ -46,7 +47,7 @@ package struct RandomWalk: Sendable {
       if mayRotate, release == nil { Self.enableRandomRotation(in: &configuration) }
     }
     configuration.settings.emulatedRelease = release
-    trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
+    soakRun = SoakRun(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
     let cluster = configuration.settings.cluster
     let byzantineCount =
       randomSource.randomElement(of: [0, 1, 1, 1])
@@ -79,24 +80,24 @@ package struct RandomWalk: Sendable {
     }
   }
 
-  /// Creates a randomised run with correct clients that continues the simulation in `trial`.
-  init(continuing trial: Trial, byzantineReplicas: [ReplicaID], randomSource: RandomSource) {
-    (self.trial, self.byzantineReplicas, self.randomSource) = (
-      trial, byzantineReplicas, randomSource
+  /// Creates a randomised run with correct clients that continues the simulation in `soakRun`.
+  init(continuing soakRun: SoakRun, byzantineReplicas: [ReplicaID], randomSource: RandomSource) {
+    (self.soakRun, self.byzantineReplicas, self.randomSource) = (
+      soakRun, byzantineReplicas, randomSource
     )
-    (seed, faultyClient, changesMembers) = (trial.world.configuration.seed, nil, false)
+    (seed, faultyClient, changesMembers) = (soakRun.world.configuration.seed, nil, false)
   }
 
-  /// Creates a randomised run that attacks the simulation in `trial`.
+  /// Creates a randomised run that attacks the simulation in `soakRun`.
   ///
   /// Replicas that are already Byzantine stay so. If there are none, the primary becomes Byzantine.
-  init(attacking trial: Trial) {
-    let alreadyFaulty: [ReplicaID] = trial.world.machines.filter(trial.world.isFaulty)
+  init(attacking soakRun: SoakRun) {
+    let alreadyFaulty: [ReplicaID] = soakRun.world.machines.filter(soakRun.world.isFaulty)
     self.init(
-      continuing: trial,
+      continuing: soakRun,
       byzantineReplicas: alreadyFaulty.isEmpty
-        ? [trial.world.members.primary(of: trial.highestView)] : alreadyFaulty,
-      randomSource: RandomSource(~trial.world.configuration.seed &+ 1))
+        ? [soakRun.world.members.primary(of: soakRun.highestView)] : alreadyFaulty,
+      randomSource: RandomSource(~soakRun.world.configuration.seed &+ 1))
     for replica in byzantineReplicas { attempt(.misbehave(replica, FaultSpecification(.byHand))) }
   }
 
@@ -153,9 +154,9 @@ package struct RandomWalk: Sendable {
   ///
   /// The run ends early if an invariant is violated.
   package mutating func runToCompletion(until isOver: () -> Bool = { false }) {
-    if trial.combinesOptionalFeatures { injectTargetedFaults() } else { injectFaults() }
+    if soakRun.combinesOptionalFeatures { injectTargetedFaults() } else { injectFaults() }
     guard world.violations.isEmpty else { return }
-    trial.checkRecovery(until: isOver)
+    soakRun.checkRecovery(until: isOver)
   }
 
   /// Whether the run also injects fine-grained faults, such as a fault that affects a single kind
@@ -165,9 +166,9 @@ package struct RandomWalk: Sendable {
   /// stay reproducible.
   var usesFineGrainedFaults: Bool { seed % 5 == 4 }
 
-  package var outcome: RandomWalkOutcome { RandomWalkOutcome(trial, seed: seed) }
+  package var outcome: RandomWalkOutcome { RandomWalkOutcome(soakRun, seed: seed) }
 
-  package var world: World { trial.world }
+  package var world: World { soakRun.world }
   var replicas: [ReplicaID] { world.machines }
   var clients: [ClientID] { world.clients.map(\.id) }
   var allPrincipals: [Principal] {
@@ -175,7 +176,7 @@ package struct RandomWalk: Sendable {
   }
 
   /// Performs a command, or skips it if it is invalid in the current state.
-  mutating func attempt(_ command: Command) { trial.attempt(command) }
+  mutating func attempt(_ command: Command) { soakRun.attempt(command) }
 }
 
 /// Random fault injection, which is the first part of a run.

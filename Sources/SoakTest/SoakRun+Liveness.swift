@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// The liveness checks that run after the faults have stopped.
-extension Trial {
+extension SoakRun {
   /// A failure to make progress before the deadline.
   struct LivenessFailure: Hashable, Sendable {
     /// The condition that was not met in time.

@@ -1,5 +1,4 @@
 internal import PBFT
-internal import Simulation
 
 /// The random number generator of one randomised run; its choices depend only on the seed.
 package struct RandomSource: Hashable, Sendable {
@@ -11,10 +10,10 @@ package struct RandomSource: Hashable, Sendable {
   package mutating func integerBelow(_ bound: Int) -> Int { Int(source.next() >> 33) % bound }
 
   /// Returns a random seed for another generator.
-  mutating func nextSeed() -> UInt64 { source.next() }
+  package mutating func nextSeed() -> UInt64 { source.next() }
 
   /// Returns up to `count` randomly chosen elements, in their original order.
-  mutating func sample<Element>(_ count: Int, of choices: [Element]) -> [Element] {
+  package mutating func sample<Element>(_ count: Int, of choices: [Element]) -> [Element] {
     var chosen: [Element] = choices
     while chosen.count > max(count, 0) { chosen.remove(at: integerBelow(chosen.count)) }
     return chosen
@@ -33,26 +32,19 @@ package struct RandomSource: Hashable, Sendable {
     range.lowerBound + integerBelow(range.upperBound - range.lowerBound + 1)
   }
 
-  /// Returns a partition command that randomly assigns each principal to one of two groups.
-  mutating func partition(of principals: [Principal]) -> Command {
-    var sides: [[Principal]] = [[], []]
-    for principal in principals { sides[chance(percent: 50) ? 0 : 1].append(principal) }
-    return .partition(sides)
-  }
-
   /// A value to choose at random, with its weight relative to the other choices.
-  struct WeightedChoice<Value: Sendable>: Sendable {
-    let weight: Int
-    let value: Value
+  package struct WeightedChoice<Value: Sendable>: Sendable {
+    package let weight: Int
+    package let value: Value
 
-    init(_ weight: Int, _ value: Value) {
+    package init(_ weight: Int, _ value: Value) {
       self.weight = weight
       self.value = value
     }
   }
 
   /// Returns a random value from `table`, with a probability proportional to its weight.
-  mutating func weightedElement<Value>(from table: [WeightedChoice<Value>]) -> Value {
+  package mutating func weightedElement<Value>(from table: [WeightedChoice<Value>]) -> Value {
     var remainingWeight = integerBelow(table.reduce(0) { $0 + $1.weight })
     for choice in table.dropLast() {
       if remainingWeight < choice.weight { return choice.value }

@@ -4,7 +4,7 @@ internal import Simulation
 /// A liveness check in which the network is reliable but Byzantine replicas keep attacking.
 ///
 /// `pbftscope soak --mixed` runs this check.
-extension Trial {
+extension SoakRun {
   /// A view-change timeout long enough for a correct primary to start its view and execute a
   /// request over the slowest links.
   private static let generousViewChangeTimeout: Duration = .seconds(20)
@@ -27,23 +27,24 @@ extension Trial {
     // First process the timers and messages that remain from before the network healed.
     for _ in 0..<10 { attackRun.attack(for: .seconds(1)) }
     let startTime: Instant = attackRun.world.now
-    let deadline: Instant = startTime + attackRun.trial.recoveryTimeLimit
-    let firstView: View = attackRun.trial.highestView
+    let deadline: Instant = startTime + attackRun.soakRun.recoveryTimeLimit
+    let firstView: View = attackRun.soakRun.highestView
     attackRun.attackViewChange()
     attackRun.attempt(.request(client, .append(key: "x", value: "1")))
-    let initialHighestExecuted: SequenceNumber = attackRun.trial.highestExecuted
+    let initialHighestExecuted: SequenceNumber = attackRun.soakRun.highestExecuted
     while attackRun.world.violations.isEmpty, attackRun.world.step < stepLimit, !isOver(),
       let pendingRequest = attackRun.world.clients[client.index].outstandingRequest
     {
-      let view: View = attackRun.trial.highestView
-      guard view.epoch == firstView.epoch, attackRun.trial.highestExecuted == initialHighestExecuted
+      let view: View = attackRun.soakRun.highestView
+      guard view.epoch == firstView.epoch,
+        attackRun.soakRun.highestExecuted == initialHighestExecuted
       else {
         break
       }
-      guard view <= attackRun.trial.lastViewAllowed(after: firstView),
+      guard view <= attackRun.soakRun.lastViewAllowed(after: firstView),
         attackRun.world.now < deadline
       else {
-        attackRun.trial.livenessFailure = LivenessFailure(
+        attackRun.soakRun.livenessFailure = LivenessFailure(
           condition: .executed(initialHighestExecuted.next, nil, .anyCorrect),
           message:
             "\(RequestName(pendingRequest)) has not executed from view \(firstView.name) to view \(view.name), "
@@ -57,7 +58,7 @@ extension Trial {
       let elapsedMicroseconds: Int = attackRun.world.now.microseconds - startTime.microseconds
       attackRun.attack(for: Duration(microseconds: 200_000 + elapsedMicroseconds / 20))
     }
-    self = attackRun.trial
+    self = attackRun.soakRun
   }
 
   var highestView: View { correctReplicas.map(\.view).max() ?? View(0) }

@@ -22,10 +22,10 @@ package struct CrashPointWalk {
   ) -> RandomWalkOutcome {
     var walk: CrashPointWalk = CrashPointWalk(setup: setup, coverage: coverage)
     var count: Int = 0
-    var failure: Trial?
-    for _ in 0..<walk.stepCount where failure == nil && !walk.setup.trial.hasFailed {
+    var failure: SoakRun?
+    for _ in 0..<walk.stepCount where failure == nil && !walk.setup.soakRun.hasFailed {
       for faults in walk.faultsToTry() where failure == nil {
-        var copy: Trial = walk.setup.trial
+        var copy: SoakRun = walk.setup.soakRun
         faults.inject(into: &copy)
         copy.checkRecovery()
         if copy.world.toleratesFaults { count += 1 }
@@ -34,14 +34,14 @@ package struct CrashPointWalk {
       guard walk.advance() else { break }
     }
     var outcome: RandomWalkOutcome = RandomWalkOutcome(
-      failure ?? walk.setup.trial, seed: setup.trial.world.configuration.seed)
+      failure ?? walk.setup.soakRun, seed: setup.soakRun.world.configuration.seed)
     outcome.statistics.crashPointCount = count
     return outcome
   }
 
   /// The length of the run: about twelve rounds in which every replica sends a message to all.
   private var stepCount: Int {
-    let replicaCount: Int = setup.trial.world.configuration.settings.cluster.replicaCount
+    let replicaCount: Int = setup.soakRun.world.configuration.settings.cluster.replicaCount
     return 12 * replicaCount * replicaCount
   }
 
@@ -50,9 +50,9 @@ package struct CrashPointWalk {
       return []
     }
     let choice: LastingFaults.Choice = LastingFaults.Choice(
-      trial: setup.trial, requestedMembers: setup.requestedMembers)
+      soakRun: setup.soakRun, requestedMembers: setup.requestedMembers)
     if case .everyStep = coverage,
-      setup.trial.world.configuration.settings.cluster.replicaCount <= 4
+      setup.soakRun.world.configuration.settings.cluster.replicaCount <= 4
     {
       return choice.largestSets()
     }
@@ -61,14 +61,14 @@ package struct CrashPointWalk {
 
   /// Processes one event; returns false if none is pending.
   private mutating func advance() -> Bool {
-    let start: World = setup.trial.world
-    var stepped: Trial = setup.trial
+    let start: World = setup.soakRun.world
+    var stepped: SoakRun = setup.soakRun
     stepped.attempt(.step)
     // Adjacent `run` commands merge, which keeps a saved scenario short. But they cannot stop
     // between two events of the same instant.
     let elapsed: Int = stepped.world.now.microseconds - start.now.microseconds
-    setup.trial.attempt(.run(Duration(microseconds: elapsed)))
-    if setup.trial.world.step != stepped.world.step { setup.trial = stepped }
+    setup.soakRun.attempt(.run(Duration(microseconds: elapsed)))
+    if setup.soakRun.world.step != stepped.world.step { setup.soakRun = stepped }
     return stepped.world.step > start.step
   }
 }

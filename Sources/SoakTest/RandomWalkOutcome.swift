@@ -8,7 +8,7 @@ package struct RandomWalkOutcome: Sendable {
   package let configuration: Configuration
   /// Whether the run tested several optional protocol features together (`pbftscope soak --mixed`).
   let combinesOptionalFeatures: Bool
-  package let livenessCheck: Trial.LivenessCheck
+  package let livenessCheck: SoakRun.LivenessCheck
   /// The number of initial commands that minimisation must keep.
   let setupCommandCount: Int
   /// All commands that the run performed.
@@ -28,20 +28,20 @@ package struct RandomWalkOutcome: Sendable {
   /// The final state, which is kept only if an invariant was violated.
   package let violatingWorld: World?
 
-  init(_ trial: Trial, seed: UInt64) {
+  init(_ soakRun: SoakRun, seed: UInt64) {
     self.seed = seed
-    combinesOptionalFeatures = trial.combinesOptionalFeatures
-    (livenessCheck, setupCommandCount) = (trial.livenessCheck, trial.setupCommandCount)
-    let world = trial.world
+    combinesOptionalFeatures = soakRun.combinesOptionalFeatures
+    (livenessCheck, setupCommandCount) = (soakRun.livenessCheck, soakRun.setupCommandCount)
+    let world = soakRun.world
     configuration = world.configuration
-    commands = trial.commands
-    commandCountWhenFaultsStopped = trial.commandCountWhenFaultsStopped ?? trial.commands.count
-    statistics = trial.statistics
+    commands = soakRun.commands
+    commandCountWhenFaultsStopped = soakRun.commandCountWhenFaultsStopped ?? soakRun.commands.count
+    statistics = soakRun.statistics
     violations = world.violations
-    livenessFailure = trial.livenessFailure?.message
+    livenessFailure = soakRun.livenessFailure?.message
     successCondition =
       violations.isEmpty
-      ? trial.livenessFailure?.condition ?? .not(.violated(nil)) : .not(.violated(nil))
+      ? soakRun.livenessFailure?.condition ?? .not(.violated(nil)) : .not(.violated(nil))
     violatingWorld = violations.isEmpty ? nil : world
   }
 

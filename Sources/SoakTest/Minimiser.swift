@@ -35,55 +35,56 @@ package struct Minimiser: Sendable {
     let rewrittenCommands = Self.replacingMessageIDs(
       in: faultCommands, configuration: originalRun.configuration)
     guard
-      var shortestTrial = replay(
+      var shortestRun = replay(
         rewrittenCommands.dropFirst(originalRun.setupCommandCount), until: isOver)
         ?? replay(faultCommands.dropFirst(originalRun.setupCommandCount), until: isOver)
     else {
       return originalRun
     }
-    var deltaDebugger: DeltaDebugger<Command> = DeltaDebugger(removableCommands(of: shortestTrial))
+    var deltaDebugger: DeltaDebugger<Command> = DeltaDebugger(removableCommands(of: shortestRun))
     while replayCount < maxReplays, !isOver(), let candidate = deltaDebugger.candidate {
-      if let failingTrial = replay(candidate, until: isOver) {
-        shortestTrial = failingTrial
-        deltaDebugger.accept(removableCommands(of: failingTrial))
+      if let failingRun = replay(candidate, until: isOver) {
+        shortestRun = failingRun
+        deltaDebugger.accept(removableCommands(of: failingRun))
       } else {
         deltaDebugger.reject()
       }
     }
-    return RandomWalkOutcome(shortestTrial, seed: originalRun.seed)
+    return RandomWalkOutcome(shortestRun, seed: originalRun.seed)
   }
 
   /// Returns the commands that minimisation may remove: those of the fault-injection phase, which
   /// precedes the recovery phase.
-  private func removableCommands(of trial: Trial) -> [Command] {
+  private func removableCommands(of soakRun: SoakRun) -> [Command] {
     Array(
-      trial.commands.prefix(trial.commandCountWhenFaultsStopped ?? trial.commands.count).dropFirst(
-        trial.setupCommandCount))
+      soakRun.commands.prefix(soakRun.commandCountWhenFaultsStopped ?? soakRun.commands.count)
+        .dropFirst(
+          soakRun.setupCommandCount))
   }
 
   /// Replays the setup and then `commands`; returns nil if the failure does not recur.
   private mutating func replay(_ commands: some Sequence<Command>, until isOver: () -> Bool)
-    -> Trial?
+    -> SoakRun?
   {
     replayCount += 1
-    var trial = Trial(
+    var soakRun = SoakRun(
       originalRun.configuration, mixed: originalRun.combinesOptionalFeatures,
       checking: originalRun.livenessCheck)
-    trial.setupCommandCount = originalRun.setupCommandCount
+    soakRun.setupCommandCount = originalRun.setupCommandCount
     let invariant = originalRun.violations.first?.invariant
-    for command in Array(originalRun.commands.prefix(trial.setupCommandCount)) + commands {
-      trial.attempt(command)
-      if trial.world.violations.contains(where: { $0.invariant == invariant }) { return trial }
+    for command in Array(originalRun.commands.prefix(soakRun.setupCommandCount)) + commands {
+      soakRun.attempt(command)
+      if soakRun.world.violations.contains(where: { $0.invariant == invariant }) { return soakRun }
     }
     // Some failures appear during the fault-free recovery phase that follows the commands. Run that
     // phase if the original run failed in it.
     guard invariant == nil || originalRun.commands.count > originalRun.commandCountWhenFaultsStopped
     else { return nil }
-    trial.checkRecovery(until: isOver)
+    soakRun.checkRecovery(until: isOver)
     if let invariant {
-      return trial.world.violations.contains { $0.invariant == invariant } ? trial : nil
+      return soakRun.world.violations.contains { $0.invariant == invariant } ? soakRun : nil
     }
-    return trial.livenessFailure == nil ? nil : trial
+    return soakRun.livenessFailure == nil ? nil : soakRun
   }
 
   /// Replaces message IDs such as `#31` by descriptions such as `PREPARE R2>R3 v0 n1`, wherever
@@ -91,10 +92,10 @@ package struct Minimiser: Sendable {
   private static func replacingMessageIDs(
     in commands: [Command], configuration: Configuration
   ) -> [Command] {
-    var trial = Trial(configuration)
+    var soakRun = SoakRun(configuration)
     return commands.map { command in
-      let rewrittenCommand = command.replacingIDsWithDescriptions(in: trial.world)
-      trial.attempt(rewrittenCommand)
+      let rewrittenCommand = command.replacingIDsWithDescriptions(in: soakRun.world)
+      soakRun.attempt(rewrittenCommand)
       return rewrittenCommand
     }
   }

@@ -1,4 +1,5 @@
 package import PBFT
+internal import Search
 package import Simulation
 
 /// A run of VR or Multi-Paxos with random non-Byzantine faults.
@@ -6,7 +7,7 @@ package import Simulation
 /// Messages are reordered, duplicated and lost, the network is partitioned, and timers fire at any
 /// moment. Replicas crash and restart, but at most f are down or recovering at any time.
 package struct CrashTolerantWalk: Sendable {
-  private var simulation: Trial
+  private var simulation: SoakRun
   private var randomSource: RandomSource
 
   package init(
@@ -21,7 +22,7 @@ package struct CrashTolerantWalk: Sendable {
       settings: settings, seed: seed, clientCount: randomSource.integer(in: 2...8),
       leastLatency: .milliseconds(randomSource.randomElement(of: [1, 20, 50])),
       mostLatency: .milliseconds(randomSource.randomElement(of: [60, 100, 250])), scheme: .ideal)
-    simulation = Trial(configuration)
+    simulation = SoakRun(configuration)
     self.randomSource = randomSource
   }
 
@@ -114,7 +115,7 @@ package struct CrashTolerantWalk: Sendable {
 }
 
 /// The liveness check for VR and Multi-Paxos after the faults have stopped.
-extension Trial {
+extension SoakRun {
   /// Runs the cluster until every request is answered and all correct replicas have caught up.
   ///
   /// Records a liveness failure if that takes too much simulated time. Gives up without a failure

@@ -1,4 +1,5 @@
 internal import PBFT
+internal import Search
 internal import Simulation
 
 /// The random actions of Byzantine replicas.
