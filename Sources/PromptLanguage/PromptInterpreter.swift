@@ -6,7 +6,7 @@ internal import Simulation
 /// Every translation is parsed by the strict grammar, so an informal line can do nothing that a
 /// canonical command cannot.
 struct PromptInterpreter {
-  enum Outcome {
+  enum Interpretation {
     case commands([PromptCommand])
     /// The line is recognised, but is ambiguous, is incomplete or has an invalid value.
     case problem(LanguageError)
@@ -26,7 +26,7 @@ struct PromptInterpreter {
 
   var matcher: PatternMatcher { PatternMatcher(line: line, terms: terms, context: context) }
 
-  var outcome: Outcome {
+  var outcome: Interpretation {
     if let command = try? PromptCommand(parsing: line, in: context.vocabulary) {
       return .commands([command])
     }
@@ -65,7 +65,7 @@ struct PromptInterpreter {
     return try? PromptCommand(parsing: commands[0].text + " if any", in: context.vocabulary)
   }
 
-  private func parse(_ lines: [String]) -> Outcome {
+  private func parse(_ lines: [String]) -> Interpretation {
     guard !lines.contains(where: { $0.contains(PromptContext.unknownValue) }) else {
       return .problem(
         LanguageError(

@@ -93,7 +93,7 @@ import Testing
     _ key: Key, from before: HeadlessProgram, to after: HeadlessProgram
   ) -> Bool {
     let isMenu = before.model.window is WhatIfWindow || before.model.window is ActionsMenu
-    let isCommandKey = commandKeys.contains(key) && before.model.activeQuestion == nil
+    let isCommandKey = commandKeys.contains(key) && before.model.activeQuiz == nil
     return (isCommandKey || key == .enter && isMenu)
       && after.model.history.stepCount > before.model.history.stepCount
       && after.commands.count > before.commands.count && !before.model.isPromptOpen

@@ -12,7 +12,7 @@ import Testing
 @Suite struct `Playing scenarios without keeping history` {
   private struct PlaybackResult: Equatable {
     var traceEvents: [TraceEvent] = []
-    var outcomes: [ScenarioPlayer.Outcome] = []
+    var outcomes: [ScenarioPlayer.LineResult] = []
     var step = 0
     var time = Instant.start
     var violations: [Violation] = []

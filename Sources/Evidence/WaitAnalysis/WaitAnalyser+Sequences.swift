@@ -16,7 +16,7 @@ extension WaitAnalyser {
     if milestone == .prepared && phase >= .prepared { return nil }
     if milestone == .committed && phase >= .committed { return nil }
     // Do not repeat an explanation that this analysis has already given.
-    guard answeredQuestions.insert(.whyPhaseNotReached(milestone, n, id)).inserted else {
+    guard answeredInquiries.insert(.whyPhaseNotReached(milestone, n, id)).inserted else {
       return Reason(.notYet(id, milestone, n))
     }
     if world.isCrashed(id) { return blockedByCrash(id) }

@@ -26,7 +26,7 @@ extension WaitAnalyser {
   {
     let primary = pbftReplica(world.settings(of: view).primary(of: view))
     let obstacle: NewViewObstacle? = primary.view == view ? primary.newViewObstacle : nil
-    guard answeredQuestions.insert(.whyViewNotStarted(view)).inserted else {
+    guard answeredInquiries.insert(.whyViewNotStarted(view)).inserted else {
       return obstacle.map { Reason(.newViewWaits(primary.id, view, $0)) }
         ?? tooFewViewChangesReason(at: primary, view, [])
     }
@@ -71,7 +71,7 @@ extension WaitAnalyser {
   ///
   /// The result is empty if this has already been explained.
   mutating func whyTooFewViewChanges(_ replica: Replica) -> [Reason] {
-    guard answeredQuestions.insert(.whyTooFewViewChanges(replica.id)).inserted else { return [] }
+    guard answeredInquiries.insert(.whyTooFewViewChanges(replica.id)).inserted else { return [] }
     return [
       tooFewViewChangesReason(
         at: replica, replica.view, whyNoViewChanges(replica.view, at: replica))
@@ -213,7 +213,7 @@ extension WaitAnalyser {
         unsent: { $0.blockedByCrash(primary.id) })
       return Reason(.awaitsNewView(replica.id, targetView, of: primary.id), [reason])
     }
-    guard answeredQuestions.insert(.whyInDifferentView(replica.id)).inserted else {
+    guard answeredInquiries.insert(.whyInDifferentView(replica.id)).inserted else {
       return Reason(.elsewhere(replica.id, replica.view, isActive: replica.isActive))
     }
     let cause =

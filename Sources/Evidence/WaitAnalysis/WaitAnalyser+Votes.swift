@@ -135,7 +135,7 @@ extension WaitAnalyser {
   mutating func whyNotStable(_ replica: Replica, forRoomAt sequence: SequenceNumber? = nil)
     -> [Reason]
   {
-    guard answeredQuestions.insert(.whyCheckpointNotStable(replica.id)).inserted else { return [] }
+    guard answeredInquiries.insert(.whyCheckpointNotStable(replica.id)).inserted else { return [] }
     let interval = world.settings.checkpointInterval
     let unstable: [Replica.OwnCheckpoint] = replica.ownCheckpoints.filter {
       $0.sequence > replica.lowWatermark

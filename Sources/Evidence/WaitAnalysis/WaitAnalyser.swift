@@ -16,17 +16,17 @@ struct WaitAnalyser {
   let members: [Replica]
   /// The members that are not down.
   let runningMembers: [Replica]
-  var answeredQuestions: Set<Question> = []
+  var answeredInquiries: Set<Inquiry> = []
   /// The stalled request that is being explained; nil if a sequence number is being explained
   /// instead.
   var request: Request?
   /// Whether to find the cause of each missing vote, which is most of the work in a large cluster.
   var explainsMissingVotes: Bool = true
 
-  /// A question of the form "why is this stalled?".
+  /// An inquiry of the form "why is this stalled?".
   ///
-  /// The analyser records each question that it answers, to avoid circular explanations.
-  enum Question: Hashable {
+  /// The analyser records each inquiry that it answers, to avoid circular explanations.
+  enum Inquiry: Hashable {
     case whyPhaseNotReached(Milestone, SequenceNumber, ReplicaID)
     case whyCheckpointNotStable(ReplicaID)
     case whyViewNotStarted(View)

@@ -36,7 +36,7 @@ extension World {
     sender: ReplicaID, reason: Reason
   )] {
     var analyser: WaitAnalyser = WaitAnalyser(self)
-    analyser.answeredQuestions = Set(machines.map { .whyTooFewViewChanges($0) })
+    analyser.answeredInquiries = Set(machines.map { .whyTooFewViewChanges($0) })
     return analyser.missingViewChanges(view, at: analyser.pbftReplica(id)).filter {
       $0.sender != id
     }

@@ -10,7 +10,7 @@ package struct LinkCondition: Hashable, Sendable {
   }
 
   /// What the fault does to the messages that it affects.
-  enum Outcome: String, Hashable, Sendable {
+  enum MessageEffect: String, Hashable, Sendable {
     case duplicated, slow, lossy, lost, held, cut
   }
 
@@ -22,7 +22,7 @@ package struct LinkCondition: Hashable, Sendable {
   let effect: LinkEffect
   /// The messages that the fault applies to.
   let messageFilter: MessageFilter
-  let outcome: Outcome
+  let outcome: MessageEffect
 
   package var kindName: String { "\(kind)" }
 
@@ -89,7 +89,7 @@ extension World {
     networkFaults.compactMap { fault -> LinkCondition? in
       let effect: LinkEffect = fault.command.effectOnLinks
       func condition(
-        _ kind: LinkCondition.Kind, _ text: String, _ outcome: LinkCondition.Outcome,
+        _ kind: LinkCondition.Kind, _ text: String, _ outcome: LinkCondition.MessageEffect,
         _ pattern: LinkPattern?
       ) -> LinkCondition {
         LinkCondition(

@@ -15,7 +15,7 @@ extension LessonStopSummary {
     ])
   }
 
-  private func json(_ block: Scenario.QuestionBlock) -> JSON {
+  private func json(_ block: Scenario.QuizBlock) -> JSON {
     let answer: JSON? = solution.map { solution in
       .object([
         ("text", .string(block.question.correctAnswerText(solution))),

@@ -15,7 +15,7 @@ package struct LessonOutline: Sendable {
     package let text: String
     /// The presenter's notes for the part of the lesson that leads up to this point.
     package let notes: [String]
-    package let question: Question?
+    package let question: QuizQuestion?
     /// The correct answer, if the lesson reveals one here.
     package let solution: Solution?
     /// The hands-on activity, graded or not, that the student starts here, if any.

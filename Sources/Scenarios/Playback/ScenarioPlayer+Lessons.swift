@@ -37,7 +37,7 @@ extension ScenarioPlayer {
     let previousStepCount: Int = history.stepCount
     let question: AskedQuestion = questionTracker.question(in: history.world)
     do throws(CommandError) {
-      let outcome: Evidence.Outcome = try history.runToOutcome(of: question)
+      let outcome: Outcome = try history.runToOutcome(of: question)
       reachedOutcomes[index] = ReachedOutcome(outcome: outcome, history: history)
     } catch { try handleRejection(error, line) }
     questionTracker = QuestionTracker(after: history.step)
@@ -63,7 +63,7 @@ extension ScenarioPlayer {
   ) {
     let line = scenario.lines[index]
     outcomes.append(
-      Outcome(
+      LineResult(
         line: line.number, text: line.statement.text, failure: failure, because: reasons))
   }
 

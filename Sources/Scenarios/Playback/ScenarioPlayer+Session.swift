@@ -49,7 +49,7 @@ extension ScenarioPlayer {
     case .stateHash, .eventHash:
       let problem: String = failure?.text(in: replay) ?? "the replay differs from the saved run"
       outcomes.append(
-        Outcome(
+        LineResult(
           line: savedLine.number,
           text: savedLine.entry.text.split(separator: " ").prefix(3).joined(separator: " "),
           failure: replay.verifier.lastMatchingLine == savedLine ? nil : problem))
@@ -104,13 +104,14 @@ extension ScenarioPlayer {
       if hasFailedRunUntilCommand {
         // An earlier `run until` failed and probably caused this rejection, so record the rejection
         // instead of throwing.
-        outcomes.append(Outcome(line: line.number, text: text, failure: rejection.description))
+        outcomes.append(LineResult(line: line.number, text: text, failure: rejection.description))
         return
       }
       throw LanguageError(
         line: line.number, column: 1, problem: "`\(text)`: \(rejection.description)")
     }
-    skippedCommands.append(Outcome(line: line.number, text: text, failure: rejection.description))
+    skippedCommands.append(
+      LineResult(line: line.number, text: text, failure: rejection.description))
   }
 }
 

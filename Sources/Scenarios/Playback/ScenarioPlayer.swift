@@ -13,7 +13,7 @@ package struct ScenarioPlayer: Sendable {
   /// They are updated on demand.
   package internal(set) var comparedSimulations: [MirroredSimulation] = []
   /// The pass or fail results of the scenario lines checked so far.
-  package internal(set) var outcomes: [Outcome] = []
+  package internal(set) var outcomes: [LineResult] = []
   /// The right answers to the questions that the lesson has asked so far.
   ///
   /// The dictionary is keyed by the index of each question's `reveal` statement in
@@ -35,7 +35,7 @@ package struct ScenarioPlayer: Sendable {
   /// The commands that the player skipped because the simulation rejected them.
   ///
   /// The player skips commands only if `keepsRulesEnabled` is true.
-  package internal(set) var skippedCommands: [Outcome] = []
+  package internal(set) var skippedCommands: [LineResult] = []
   /// The warnings about the lines played so far.
   package private(set) var warnings: [LineWarning] = []
   /// Whether an earlier `run until` command failed to reach its condition.
@@ -45,7 +45,7 @@ package struct ScenarioPlayer: Sendable {
   package internal(set) var report: ReplayReport = ReplayReport()
 
   /// Whether one statement of a scenario, such as an `expect` assertion, passed or failed.
-  package struct Outcome: Hashable, Sendable {
+  package struct LineResult: Hashable, Sendable {
     /// The line number, counted from one.
     package let line: Int
     /// The text of the scenario's line.
@@ -139,10 +139,10 @@ package struct ScenarioPlayer: Sendable {
       case .command(.runUntil(let condition, let limit)):
         do throws(CommandError) {
           try history.perform(.runUntil(condition, within: limit)) { onEvents(line, $0) }
-          outcomes.append(Outcome(line: line.number, text: line.statement.text, failure: nil))
+          outcomes.append(LineResult(line: line.number, text: line.statement.text, failure: nil))
         } catch {
           outcomes.append(
-            Outcome(
+            LineResult(
               line: line.number, text: line.statement.text, failure: error.description,
               because: failureReasons(condition)))
           hasFailedRunUntilCommand = true
@@ -172,7 +172,7 @@ package struct ScenarioPlayer: Sendable {
       try history.perform(command) { onEvents(line, $0) }
     } catch {
       skippedCommands.append(
-        Outcome(line: line.number, text: line.statement.text, failure: error.description))
+        LineResult(line: line.number, text: line.statement.text, failure: error.description))
     }
   }
 
@@ -186,7 +186,7 @@ package struct ScenarioPlayer: Sendable {
       let isMet: Bool = try history.world.check(expectation: condition)
       if isSkipped { return }
       outcomes.append(
-        Outcome(
+        LineResult(
           line: line.number, text: line.statement.text,
           failure: isMet
             ? nil
@@ -195,7 +195,7 @@ package struct ScenarioPlayer: Sendable {
       for index in comparedSimulations.indices { check(condition, line, in: index) }
     } catch {
       outcomes.append(
-        Outcome(line: line.number, text: line.statement.text, failure: error.description))
+        LineResult(line: line.number, text: line.statement.text, failure: error.description))
     }
   }
 
@@ -210,7 +210,7 @@ package struct ScenarioPlayer: Sendable {
       return
     }
     outcomes.append(
-      Outcome(
+      LineResult(
         line: line.number, text: line.statement.text,
         failure: "not true in the \(comparedSimulations[index].protocol.name) cluster at "
           + "\(EventFormatter.secondsText(world.now))"))

@@ -108,12 +108,12 @@ extension Model {
   /// Answers that are words or digests need the keyword, because they could be mistaken for
   /// commands.
   func isAnswerWithoutKeyword(_ line: String) -> Bool {
-    guard let activeQuestion, !activeQuestion.isRevealed, !line.isEmpty else { return false }
+    guard let activeQuiz, !activeQuiz.isRevealed, !line.isEmpty else { return false }
     if Int(line) != nil { return true }
-    return activeQuestion.question.answerKind != .word
-      && activeQuestion.question.answerKind != .digest
+    return activeQuiz.question.answerKind != .word
+      && activeQuiz.question.answerKind != .digest
       && CommandWord([line]) == nil
-      && (try? activeQuestion.question.studentAnswer(
+      && (try? activeQuiz.question.studentAnswer(
         parsing: line, in: Vocabulary(world.configuration)))
         != nil
   }

@@ -172,7 +172,7 @@ struct FooterDrawing: ClickableDrawing {
   ///
   /// Once the answer is revealed, only a quiz has a next question to offer.
   private var questionHint: FooterHint? {
-    guard model.tabTakesKeys, let active = scene.activeQuestion else { return nil }
+    guard model.tabTakesKeys, let active = scene.activeQuiz else { return nil }
     if active.isRevealed {
       guard scene.teachingAids.quizSession != nil else { return nil }
       return FooterHint(.quiz, key: scene.keyLabel(.quiz), "next question")

@@ -14,7 +14,7 @@ extension Scene {
     if openOutcome != nil { return .outcome }
     guard let narration else { return .events }
     if let quizSession = teachingAids.quizSession {
-      return quizSession.activeQuestion.isRevealed ? .instruction : .stop
+      return quizSession.activeQuiz.isRevealed ? .instruction : .stop
     }
     if narration.isTour || lesson?.assignmentProgress != nil { return .instruction }
     if isAtLatestStop || omitsDetails { return .stop }
@@ -33,5 +33,5 @@ extension Scene {
 
 extension SharedState {
   /// Whether a question is asked and its answer is still hidden.
-  var hasOpenQuestion: Bool { activeQuestion.map { !$0.isRevealed } ?? false }
+  var hasOpenQuestion: Bool { activeQuiz.map { !$0.isRevealed } ?? false }
 }

@@ -39,10 +39,10 @@ extension Model {
   }
 
   private func beginsAnswer(_ key: Key) -> Bool {
-    guard case .character(let character) = key, let activeQuestion, !activeQuestion.isRevealed
+    guard case .character(let character) = key, let activeQuiz, !activeQuiz.isRevealed
     else { return false }
-    return activeQuestion.question.choice(for: character) != nil
-      || activeQuestion.question.answerCanBegin(
+    return activeQuiz.question.choice(for: character) != nil
+      || activeQuiz.question.answerCanBegin(
         with: character, requestLabelCount: world.requestLabels.count)
   }
 }

@@ -7,7 +7,7 @@ extension Model {
   /// The commands of an exercise are its solution, which must not reach a handout.
   var listsQuestions: Bool { lesson?.taskStopIndex == nil }
 
-  private var answeredQuestions: [RecordedQuestion] {
+  private var answeredInquiries: [RecordedQuestion] {
     listsQuestions ? history.recordedQuestions.filter(\.question.isAnswered) : []
   }
 
@@ -32,7 +32,7 @@ extension Model {
       if let id { assignNotesToStops(of: lesson, in: id) }
     }
     var copy: History = history
-    for (branch, question) in answeredQuestions where !parts.isFull {
+    for (branch, question) in answeredInquiries where !parts.isFull {
       copy.go(to: branch, step: question.end)
       let nextCommand: Int? = copy.recordedCommands(after: question.end, upTo: copy.end).first?.step
       list(
@@ -99,7 +99,7 @@ extension Model {
   private var entriesOfSession: [PartList.Entry] {
     var copy: History = history
     var keys: Set<StateHash> = []
-    for (branch, question) in answeredQuestions {
+    for (branch, question) in answeredInquiries {
       copy.go(to: branch, step: question.end)
       keys.insert(copy.key(of: question))
     }
@@ -110,12 +110,12 @@ extension Model {
   package var hasUnlistedRun: Bool {
     guard listsQuestions else { return false }
     if let question = currentQuestion { return !question.isAnswered || question.parts.isEmpty }
-    return teachingAids.shownEntry == nil && answeredQuestions.isEmpty && history.end > 1
+    return teachingAids.shownEntry == nil && answeredInquiries.isEmpty && history.end > 1
   }
 
   /// Says how to play the questions of a session that has just been opened.
   package mutating func announceQuestions() {
-    guard !answeredQuestions.isEmpty, notice == nil else { return }
+    guard !answeredInquiries.isEmpty, notice == nil else { return }
     notice = Notice("\(hint(.listParts)) to play this session's questions")
   }
 }

@@ -22,7 +22,7 @@ struct LessonDrawing: Drawing {
   private var quizNarration: Narration? {
     scene.teachingAids.quizSession.map {
       Narration(
-        text: $0.activeQuestion.question.text,
+        text: $0.activeQuiz.question.text,
         progressLabel: "\($0.correctCount)/\($0.answeredCount)", longestText: "")
     }
   }
@@ -39,7 +39,7 @@ struct LessonDrawing: Drawing {
       scene.currentLessonAnswer == nil,
       lesson.hasText || lesson.hasAnswers || lesson.reachedStops.isEmpty
         || lesson.assignmentProgress != nil
-        || scene.activeQuestion != nil
+        || scene.activeQuiz != nil
     else { return nil }
     // An answer counts its own rounds, and a second counter would seem to jump.
     func counter(_ number: Int) -> String {
@@ -76,13 +76,13 @@ struct LessonDrawing: Drawing {
   /// If the stop has no narration, the text is that of the current question.
   func narrationText(at stop: Int, of lesson: Lesson) -> String {
     let narration: String = lesson.narration(at: stop, on: display)
-    return (narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration)
+    return (narration.isEmpty ? scene.activeQuiz?.question.text ?? "" : narration)
       + (display.isPlainMode ? highlightDescription : "")
   }
 
   /// The narration of a lesson stop that reveals an answer, which is shown below that answer.
   var textAfterAnswer: String? {
-    guard scene.teachingAids.quizSession == nil, scene.activeQuestion?.isRevealed == true,
+    guard scene.teachingAids.quizSession == nil, scene.activeQuiz?.isRevealed == true,
       let lesson = scene.lesson, let stop = scene.latestStopIndex,
       !lesson.narrations[stop].isEmpty
     else { return nil }
@@ -93,8 +93,8 @@ struct LessonDrawing: Drawing {
   ///
   /// An assignment is set more tightly if it would need more than `rows`.
   func questionOrAssignmentLines(width: Int, rows: Int = .max) -> [[Span]] {
-    if let activeQuestion = scene.activeQuestion {
-      return questionLines(activeQuestion, width: width)
+    if let activeQuiz = scene.activeQuiz {
+      return questionLines(activeQuiz, width: width)
         + [Span(textAfterAnswer ?? "", Style(.lesson))].wrapped(width: width)
     }
     return scene.lesson?.assignmentProgress.map {

@@ -104,7 +104,7 @@ package struct Lesson: Sendable {
   /// The indices of the scenario lines at which the lesson pauses.
   let stopLineIndices: [Int]
   /// The user's responses, keyed by the index of the scenario line that asks the question.
-  var answers: [Int: QuestionResponse] = [:]
+  var answers: [Int: QuizResponse] = [:]
   /// The user's attempt at the current assignment, with the index of the lesson stop at which the
   /// assignment began.
   var assignmentProgress: (stop: Int, attempt: Attempt)?

@@ -55,7 +55,7 @@ struct LessonPanel {
       let described: [[Span]] = lines(of: narration.text + drawing.highlightDescription)
       if described.count + details.count <= limit { text = described }
     }
-    let isAnswered: Bool = scene.activeQuestion?.isRevealed ?? false
+    let isAnswered: Bool = scene.activeQuiz?.isRevealed ?? false
     let wantedFixedRows: Int = isAnswered ? 0 : details.count
     dividesDetails = wantedFixedRows >= availableRows
     let fixedLines: [[Span]] = isAnswered || dividesDetails ? [] : details

@@ -15,15 +15,15 @@ extension Model {
       teachingAids.quizSession?.recordAnswer(guess)
       return
     }
-    guard let activeQuestion, let lesson, let lessonStopIndex = latestStopIndex,
+    guard let activeQuiz, let lesson, let lessonStopIndex = latestStopIndex,
       let questionDefinition = lesson.questionBlock(at: lessonStopIndex)
     else {
       throw InputRefusal("there is no question to answer here")
     }
-    guard !activeQuestion.isRevealed else {
+    guard !activeQuiz.isRevealed else {
       throw InputRefusal("the answer has already been shown; \(hint(.nextLessonStop))")
     }
-    self.lesson?.answers[questionDefinition.questionLineIndex, default: QuestionResponse()].guess =
+    self.lesson?.answers[questionDefinition.questionLineIndex, default: QuizResponse()].guess =
       guess
     try moveInLesson(nextLessonMove)
   }
@@ -31,12 +31,12 @@ extension Model {
   /// Handles a key press that picks a choice or starts a typed answer; returns whether the key was
   /// handled.
   mutating func beginAnswer(with key: Key) throws(InputRefusal) -> Bool {
-    guard case .character(let character) = key, let activeQuestion, !activeQuestion.isRevealed,
+    guard case .character(let character) = key, let activeQuiz, !activeQuiz.isRevealed,
       keys.action(for: key, on: tab) != .quit
     else { return false }
-    if let choice = activeQuestion.question.choice(for: character) {
+    if let choice = activeQuiz.question.choice(for: character) {
       try answer(.choice(choice))
-    } else if activeQuestion.question.answerCanBegin(
+    } else if activeQuiz.question.answerCanBegin(
       with: character, requestLabelCount: world.requestLabels.count)
     {
       openPrompt("answer \(character)")
@@ -64,7 +64,7 @@ extension Model {
   private mutating func answer(typed text: String) throws(InputRefusal) {
     let guess: StudentAnswer?
     do throws(LanguageError) {
-      guess = try activeQuestion?.question.studentAnswer(
+      guess = try activeQuiz?.question.studentAnswer(
         parsing: text, in: Vocabulary(world.configuration))
     } catch { throw .syntax(error) }
     returnToTab()
@@ -73,16 +73,16 @@ extension Model {
   }
 
   private mutating func recordShowOfHands(_ votesPerChoice: [Int]) throws(InputRefusal) {
-    guard let activeQuestion, !activeQuestion.question.choices.isEmpty, let lesson,
+    guard let activeQuiz, !activeQuiz.question.choices.isEmpty, let lesson,
       let lessonStopIndex = latestStopIndex,
       let questionDefinition = lesson.questionBlock(at: lessonStopIndex)
     else {
       throw InputRefusal("there is no multiple-choice question here")
     }
-    guard votesPerChoice.count <= activeQuestion.question.choices.count else {
-      throw InputRefusal("the question has only \(activeQuestion.question.choices.count) choices")
+    guard votesPerChoice.count <= activeQuiz.question.choices.count else {
+      throw InputRefusal("the question has only \(activeQuiz.question.choices.count) choices")
     }
-    self.lesson?.answers[questionDefinition.questionLineIndex, default: QuestionResponse()]
+    self.lesson?.answers[questionDefinition.questionLineIndex, default: QuizResponse()]
       .votesPerChoice = votesPerChoice
   }
 
@@ -90,7 +90,7 @@ extension Model {
   ///
   /// If a question is still unanswered, this opens the answer prompt instead.
   mutating func askQuestionOrPromptForAnswer() throws(InputRefusal) {
-    if let activeQuestion, !activeQuestion.isRevealed {
+    if let activeQuiz, !activeQuiz.isRevealed {
       return openPrompt("answer ")
     }
     if let unavailableReason = Quiz.unavailableReason(in: world) {

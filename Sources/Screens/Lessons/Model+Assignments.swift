@@ -31,7 +31,7 @@ extension Model {
     historyAtLessonStop.seek(lesson.reachedStops[lessonStopIndex].step)
     do throws(CommandError) {
       let solution = try question.solution(in: historyAtLessonStop.world)
-      self.lesson?.answers[question.questionLineIndex, default: QuestionResponse()].solution =
+      self.lesson?.answers[question.questionLineIndex, default: QuizResponse()].solution =
         solution
     } catch {
       throw InputRefusal("line \(lesson.scenario.lines[lineIndex].number): \(error.description)")

@@ -31,10 +31,10 @@ struct QuizSession: Sendable {
     if currentQuestion.solution.isCorrect(guess) { correctCount += 1 }
   }
 
-  var activeQuestion: ActiveQuestion {
-    ActiveQuestion(
+  var activeQuiz: ActiveQuiz {
+    ActiveQuiz(
       question: currentQuestion.question,
-      response: QuestionResponse(
+      response: QuizResponse(
         guess: submittedAnswer, solution: submittedAnswer == nil ? nil : currentQuestion.solution))
   }
 }

@@ -90,10 +90,10 @@ extension SharedState {
   }
 
   /// The quiz or lesson question on the screen, if there is one.
-  package var activeQuestion: ActiveQuestion? {
-    if let quizSession = teachingAids.quizSession { return quizSession.activeQuestion }
+  package var activeQuiz: ActiveQuiz? {
+    if let quizSession = teachingAids.quizSession { return quizSession.activeQuiz }
     guard let lesson, let lessonStopIndex = latestStopIndex else { return nil }
-    return lesson.activeQuestion(at: lessonStopIndex)
+    return lesson.activeQuiz(at: lessonStopIndex)
   }
 
   /// What the lesson shows at the current step.

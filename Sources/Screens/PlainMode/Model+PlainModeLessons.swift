@@ -69,19 +69,19 @@ extension Model {
 
   /// Prints the current question's choices or solution, or the current assignment's goals.
   func printQuestion(_ printLine: (String) -> Void) {
-    if let quizSession = teachingAids.quizSession, !quizSession.activeQuestion.isRevealed {
-      printLine("# " + quizSession.activeQuestion.question.text)
+    if let quizSession = teachingAids.quizSession, !quizSession.activeQuiz.isRevealed {
+      printLine("# " + quizSession.activeQuiz.question.text)
     }
     // Screen readers do not need wrapped lines, so use a very large width.
     for line in LessonDrawing(scene: Scene(plainModeModel)).questionOrAssignmentLines(width: 2_000)
     {
       printLine("# " + line.text)
     }
-    guard let activeQuestion, !activeQuestion.isRevealed, teachingAids.quizSession == nil else {
+    guard let activeQuiz, !activeQuiz.isRevealed, teachingAids.quizSession == nil else {
       return
     }
     let offersChoice: Bool =
-      !activeQuestion.question.choices.isEmpty && activeQuestion.response.guess == nil
+      !activeQuiz.question.choices.isEmpty && activeQuiz.response.guess == nil
     printLine((offersChoice ? "type your choice, or " : "") + "press Enter for the answer")
   }
 

@@ -8,7 +8,7 @@ package import Simulation
 package struct LessonStopSummary: Sendable {
   package let text: String
   /// The question that is asked or answered at this point in the lesson.
-  package let question: Scenario.QuestionBlock?
+  package let question: Scenario.QuizBlock?
   /// Whether the lesson reveals the answer to `question` here, rather than asking it.
   package let revealsAnswer: Bool
   /// The solution to `question`, if it is available.
@@ -35,7 +35,7 @@ extension Lesson {
   package func lessonStopSummaries(in history: History) -> [LessonStopSummary] {
     let positions: [Moment?] = lessonStopPositions
     let texts: [String] = scenario.narrations(for: .webPage)
-    func solution(of block: Scenario.QuestionBlock) -> Solution? {
+    func solution(of block: Scenario.QuizBlock) -> Solution? {
       if let cached = answers[block.questionLineIndex]?.solution { return cached }
       guard let revealIndex = block.revealLineIndex.flatMap(stopLineIndices.firstIndex),
         revealIndex < positions.count,
@@ -44,7 +44,7 @@ extension Lesson {
       return try? block.solution(in: history.world(at: revealPosition))
     }
     return positions.indices.map { lessonStopIndex in
-      let question: Scenario.QuestionBlock? = questionBlock(at: lessonStopIndex)
+      let question: Scenario.QuizBlock? = questionBlock(at: lessonStopIndex)
       return LessonStopSummary(
         text: texts[lessonStopIndex], question: question,
         revealsAnswer: question.map { $0.questionLineIndex != lineIndex(ofStop: lessonStopIndex) }

@@ -31,7 +31,7 @@ struct LinearizationSearch: Equatable, Sendable {
   /// The result of checking whether a completed call is linearizable.
   ///
   /// `tooManyStates` means that the search gave up.
-  enum Outcome { case linearizable, notLinearizable, tooManyStates }
+  enum CompletionResult { case linearizable, notLinearizable, tooManyStates }
 
   private struct State: Hashable, Sendable {
     /// A key-value store that holds only the key being checked.
@@ -73,7 +73,7 @@ struct LinearizationSearch: Equatable, Sendable {
   /// event.
   ///
   /// `callPosition` identifies the call.
-  mutating func complete(_ callPosition: Int) -> Outcome {
+  mutating func complete(_ callPosition: Int) -> CompletionResult {
     guard openCalls.count(where: \.isResultUnknowable) <= Self.maxWritesWithoutResult else {
       return .tooManyStates
     }

@@ -5,7 +5,7 @@ internal import Simulation
 /// A generated question about one state of the cluster, with its answer.
 package struct QuizItem: Hashable, Sendable {
   package let kind: QuizKind
-  package let question: Question
+  package let question: QuizQuestion
   package let solution: Solution
   /// The replicas, messages and numbers that the question refers to.
   ///
@@ -31,13 +31,13 @@ package struct QuizSubject: Hashable, Sendable {
   package var otherReplicas: [ReplicaID] = []
   /// The IDs of the in-flight messages that are offered as choices, in the order of the choices.
   ///
-  /// In a `QuestionDraft`, the correct choice comes first.
+  /// In a `QuizDraft`, the correct choice comes first.
   package var messageIDs: [Int] = []
   package var messageKind: Message.Kind?
 }
 
 /// A quiz question under construction.
-struct QuestionDraft {
+struct QuizDraft {
   var subject = QuizSubject()
   /// The facts that a student needs to answer the question without seeing the screen.
   var premise = ""
@@ -80,7 +80,7 @@ struct QuestionDraft {
     let correctIndex = choices.firstIndex { $0.remark == nil } ?? 0
     return QuizItem(
       kind: kind,
-      question: Question(
+      question: QuizQuestion(
         premise.isEmpty ? text : "\(premise) \(text)", choices: choices.map(\.text)),
       solution: Solution(
         correctChoices: [correctIndex], choiceFeedback: choices.map(\.remark),

@@ -71,11 +71,11 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
   /// Generates a question of this kind, or returns nil if no such question fits the cluster's
   /// current state.
   func generateQuestion(_ world: World, _ randomSource: inout RandomSource) -> QuizItem? {
-    let generator = QuestionGenerator(world)
+    let generator = QuizGenerator(world)
     guard generator.isStateCoveredByPaper || [.tolerance, .overlap, .messages].contains(self) else {
       return nil
     }
-    let draft: QuestionDraft? =
+    let draft: QuizDraft? =
       switch self {
       case .tolerance: generator.faultToleranceQuestion(&randomSource)
       case .overlap: generator.quorumOverlapQuestion(&randomSource)

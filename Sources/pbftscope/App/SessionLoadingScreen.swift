@@ -33,7 +33,7 @@ func readInPlainMode(_ reader: inout SessionReader) throws(SessionProblem) -> Bo
 
 /// Shows progress while a long session file is loading, and lets the user cancel the load.
 enum SessionLoadingScreen {
-  enum Outcome {
+  enum LoadResult {
     case finished
     case cancelled
     case quit(QuitReason)
@@ -55,7 +55,7 @@ enum SessionLoadingScreen {
   /// so far.
   static func read(
     _ reader: inout SessionReader, of path: String, on console: inout Console, like model: Model
-  ) throws(SessionProblem) -> Outcome {
+  ) throws(SessionProblem) -> LoadResult {
     var model = model
     while !(try read(&reader, for: workSliceMilliseconds)) {
       let loadingScreenModel = makeLoadingScreenModel(

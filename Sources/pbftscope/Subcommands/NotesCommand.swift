@@ -156,7 +156,7 @@ struct SpeakerNotes {
   }
 
   /// Returns the solution that the lesson shows for `question`; nil if the lesson never shows one.
-  private func revealedSolution(to question: Question) -> Solution? {
+  private func revealedSolution(to question: QuizQuestion) -> Solution? {
     outline.lessonStops.first { $0.question == question && $0.solution != nil }?.solution
   }
 }

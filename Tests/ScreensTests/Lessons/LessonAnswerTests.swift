@@ -26,8 +26,8 @@ import Testing
     )
     driver.type("3")
     #expect(
-      driver.model.activeQuestion?.response.guess == .choice(0)
-        && driver.model.activeQuestion?.isRevealed == true)
+      driver.model.activeQuiz?.response.guess == .choice(0)
+        && driver.model.activeQuiz?.isRevealed == true)
   }
 
   @Test(arguments: [
@@ -43,14 +43,14 @@ import Testing
     var driver = try driver(
       #"ask "Which?";"# + choices.map { "choice \"\($0)\" right;" }.joined() + "reveal")
     for key in keys { driver.press(key == "\n" ? .enter : .character(key)) }
-    #expect(driver.model.activeQuestion?.response.guess == .choice(expectedIndex))
+    #expect(driver.model.activeQuiz?.response.guess == .choice(expectedIndex))
   }
 
   @Test func `an answer can be typed without opening the prompt first`() throws {
     var driver = try driver(#"ask "Who?";answer primary 1;reveal"#)
     driver.type("R1")
     driver.press(.enter)
-    #expect(driver.model.activeQuestion?.response.guess == .value(.replica(ReplicaID(1))))
+    #expect(driver.model.activeQuiz?.response.guess == .value(.replica(ReplicaID(1))))
     #expect(driver.shows("✓ Answer: R1") && driver.model.tab == .cluster)
   }
 
@@ -60,7 +60,7 @@ import Testing
   func `a student can write the set O of a NEW-VIEW in several notations`(
     _ text: String
   ) throws {
-    let question = Question("O?", answerKind: .proposals)
+    let question = QuizQuestion("O?", answerKind: .proposals)
     #expect(
       question.text(of: try question.studentAnswer(parsing: text, in: Vocabulary())) == "1:A 2:null"
     )
@@ -77,7 +77,7 @@ import Testing
   }
 
   @Test func `a list of sequence numbers can be chosen by its position or typed`() throws {
-    let question = Question(
+    let question = QuizQuestion(
       "?", choices: ["seq 1, seq 2", "seq 1, seq 2, seq 3, seq 4, seq 5", "seq 5", "nothing"])
     func answer(_ text: String) throws -> StudentAnswer {
       try question.studentAnswer(parsing: text, in: Vocabulary())

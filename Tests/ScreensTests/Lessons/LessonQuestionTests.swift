@@ -303,19 +303,19 @@ import Testing
   @Test func `pressing "A" starts a quiz that keeps the user's score`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("A"))
-    let activeQuestion = try #require(driver.model.activeQuestion)
-    #expect(driver.shows("0/0") && activeQuestion.question.choices.count > 1)
-    driver.command("answer " + activeQuestion.question.choices[0])
-    let solution = try #require(driver.model.activeQuestion?.response.solution)
+    let activeQuiz = try #require(driver.model.activeQuiz)
+    #expect(driver.shows("0/0") && activeQuiz.question.choices.count > 1)
+    driver.command("answer " + activeQuiz.question.choices[0])
+    let solution = try #require(driver.model.activeQuiz?.response.solution)
     let isRight = solution.correctChoices == [0]
     #expect(driver.shows(isRight ? "1/1" : "0/1") && driver.shows("✓ "))
     driver.press(.character("A"))
     #expect(
-      driver.model.activeQuestion?.question != activeQuestion.question
-        && driver.model.activeQuestion?.isRevealed == false)
+      driver.model.activeQuiz?.question != activeQuiz.question
+        && driver.model.activeQuiz?.isRevealed == false)
     driver.press(.escape)
     #expect(
-      driver.model.activeQuestion == nil
+      driver.model.activeQuiz == nil
         && driver.shows("\(isRight ? 1 : 0) of 1 answers were correct"))
   }
 

@@ -34,8 +34,8 @@ import Testing
       $0 != " "
     }
     let text = try #require(scene.narration).text.filter { $0 != " " }
-    let isAnswered = scene.activeQuestion?.isRevealed ?? false
-    let choices = isAnswered ? [] : scene.activeQuestion?.question.choices ?? []
+    let isAnswered = scene.activeQuiz?.isRevealed ?? false
+    let choices = isAnswered ? [] : scene.activeQuiz?.question.choices ?? []
     var (read, pageCount) = ("", 0)
     while true {
       let page = panelText(driver)

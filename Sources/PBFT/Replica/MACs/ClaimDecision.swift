@@ -37,7 +37,7 @@ public struct ClaimDecision: Hashable, Sendable {
   }
 
   /// The result for one sequence number.
-  public enum Outcome: Hashable, Sendable {
+  public enum ClaimResult: Hashable, Sendable {
     case chosen(Claims.Entry)
     case null
     /// Nothing can be chosen until more VIEW-CHANGEs arrive.
@@ -57,7 +57,7 @@ public struct ClaimDecision: Hashable, Sendable {
     ///
     /// Choosing the null request needs a quorum of these replicas (condition B of TOCS 2002).
     public let unpreparedReplicas: [ReplicaID]
-    public let outcome: Outcome
+    public let outcome: ClaimResult
   }
 
   /// The number of VIEW-CHANGEs that form a quorum, normally *2f + 1*.
@@ -146,7 +146,7 @@ public struct ClaimDecision: Hashable, Sendable {
     let chosenCandidate: Candidate? = candidates.first {
       hasNonConflictingQuorum($0) && hasEnoughPrePrepares($0)
     }
-    let outcome: Outcome =
+    let outcome: ClaimResult =
       chosenCandidate.map { .chosen($0.entry) }
       ?? (unpreparedReplicas.count >= quorum ? .null : .waits)
     return Row(

@@ -1,7 +1,7 @@
 /// Executing committed requests in sequence order, each exactly once (§4.1, §4.2).
 extension Replica {
   /// The result of a request, and whether it was skipped because it had been executed before.
-  typealias Outcome = (result: String, isSkipped: Bool)
+  typealias ExecutionResult = (result: String, isSkipped: Bool)
 
   /// Executes the committed batches that are next in sequence order, unless a state transfer is in
   /// progress.
@@ -74,7 +74,7 @@ extension Replica {
   ///
   /// Returns nil if the request must wait for an earlier one from the same client.
   mutating func applyRequest(_ request: Request, at n: SequenceNumber, _ effects: inout [Effect])
-    -> Outcome?
+    -> ExecutionResult?
   {
     let (o, t, c) = (request.operation, request.timestamp, request.client)
     // Execute each request exactly once: skip a request that the last-reply table shows as executed
@@ -100,10 +100,10 @@ extension Replica {
   /// Reports that a request's execution is final, and removes the request from the waiting queue.
   @inline(__always)
   mutating func finishExecution(
-    _ request: Request, _ n: SequenceNumber, index: Int, _ outcome: Outcome,
+    _ request: Request, _ n: SequenceNumber, index: Int, _ outcome: ExecutionResult,
     _ effects: inout [Effect]
   ) {
-    let (result, isSkipped): Outcome = outcome
+    let (result, isSkipped): ExecutionResult = outcome
     report(
       isSkipped ? .details : .executions,
       .executed(n, index: index, request, result: result, skipped: isSkipped), &effects)
@@ -115,7 +115,7 @@ extension Replica {
   /// Sends the reply to the client, unless the request is a duplicate whose result is no longer
   /// stored.
   @inline(__always)
-  func reply(to request: Request, with outcome: Outcome, _ effects: inout [Effect]) {
+  func reply(to request: Request, with outcome: ExecutionResult, _ effects: inout [Effect]) {
     let (t, c) = (request.timestamp, request.client)
     if settings.usesDigestReplies, !outcome.isSkipped {
       reply(.committed, to: request, outcome.result, mayDigest: true, &effects)

@@ -29,7 +29,7 @@ struct OptimisationState: EmptyByDefault {
 /// The execution of a batch that has prepared but not committed (§5.1).
 public struct TentativeExecution: Hashable, Sendable {
   /// The result of one request in the batch.
-  public struct Outcome: Hashable, Sendable {
+  public struct RequestResult: Hashable, Sendable {
     public let request: Request
     /// The result, or nil if the request was postponed because an earlier request of its client is
     /// missing.
@@ -41,7 +41,7 @@ public struct TentativeExecution: Hashable, Sendable {
   public let sequence: SequenceNumber
   public let view: View
   public let batch: Batch
-  public let outcomes: [Outcome]
+  public let outcomes: [RequestResult]
 }
 
 extension Replica {

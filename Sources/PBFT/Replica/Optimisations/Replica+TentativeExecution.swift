@@ -19,11 +19,11 @@ extension Replica {
     else { return }
     let committedState: Snapshot = state
     if settings.maxClockDifference != nil { advanceTime(by: batch) }
-    var outcomes: [TentativeExecution.Outcome] = []
+    var outcomes: [TentativeExecution.RequestResult] = []
     for request in batch.requests {
-      let outcome: Outcome? = applyRequest(request, at: n, &effects)
+      let outcome: ExecutionResult? = applyRequest(request, at: n, &effects)
       outcomes.append(
-        TentativeExecution.Outcome(
+        TentativeExecution.RequestResult(
           request: request, result: outcome?.result, isSkipped: outcome?.isSkipped ?? false))
     }
     let execution: TentativeExecution = TentativeExecution(
@@ -112,7 +112,7 @@ extension Replica {
   ///
   /// The reply carries the full result rather than its digest.
   func repeatTentativeReply(to request: Request, _ effects: inout [Effect]) {
-    let outcome: TentativeExecution.Outcome? = tentativeExecution?.outcomes.first {
+    let outcome: TentativeExecution.RequestResult? = tentativeExecution?.outcomes.first {
       $0.request.digest == request.digest && !$0.isSkipped
     }
     guard let result = outcome?.result else { return }

@@ -101,7 +101,7 @@ extension ViewChangeTab {
     }
     if let fates = cached ?? RequestFates(for: table, in: history) { table.add(fates) }
     let hidesProposals: Bool =
-      scene.activeQuestion.map { !$0.isRevealed && $0.question.answerKind == .proposals } ?? false
+      scene.activeQuiz.map { !$0.isRevealed && $0.question.answerKind == .proposals } ?? false
     return hidesProposals ? table.withoutProposals : table
   }
 

@@ -4,7 +4,7 @@ internal import PBFT
 internal import Simulation
 
 /// Questions about single messages, and about clients (§4.1, §4.2).
-extension QuestionGenerator {
+extension QuizGenerator {
   /// What is wrong with a message that breaks each rule.
   private static let rejectionReasons: [Rule: String] = [
     .withinWatermarks: "its seq is outside the watermarks",
@@ -17,7 +17,7 @@ extension QuestionGenerator {
   /// Asks which protocol rule rejects a forged message.
   ///
   /// The answer is found by delivering the message in a copy of the simulation.
-  func rejectingRuleQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func rejectingRuleQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     let activeReplicas = correctReplicas.filter {
       $0.isActive && $0.transfer == nil && $0.effectiveLowWatermark == $0.lowWatermark
     }
@@ -51,7 +51,7 @@ extension QuestionGenerator {
       recipient.lastExecuted.next <= recipient.highWatermark
       ? world.slotSummary(of: message.sequence ?? recipient.lastExecuted.next, at: recipient)
         .prePrepare : nil
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(
         replica: recipient.id, sequence: message.sequence, view: message.view,
         otherReplicas: [sender.id],
@@ -128,7 +128,7 @@ extension QuestionGenerator {
   }
 
   /// Asks how many of the required f + 1 matching replies a client still lacks (§4.1).
-  func missingRepliesQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func missingRepliesQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     // Skip the question under the optimisations of §5.1, where f + 1 matching replies are not
     // always enough.
     guard !settings.executesTentatively, !settings.needsReplyQuorum, !settings.usesDigestReplies
@@ -144,7 +144,7 @@ extension QuestionGenerator {
     guard missingCount > 0 else { return nil }
     let replyList = receivedReplies.map { "\"\($0.result)\" from \($0.replica)" }.joined(
       separator: ", ")
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(client: client.id),
       premise:
         "With \(cluster.replicaCount) replicas and no optimisations, the client \(client.id) is waiting for a result and has "
@@ -174,7 +174,7 @@ extension QuestionGenerator {
   /// Asks what a client sends on a timeout (§4.1).
   ///
   /// The answer is checked by firing the client's timer in a copy of the simulation.
-  func clientRetryQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func clientRetryQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     let clients = world.clients.filter { $0.outstandingRequest != nil && !$0.isReading }
     guard !clients.isEmpty else { return nil }
     let client = randomSource.randomElement(of: clients)
@@ -195,7 +195,7 @@ extension QuestionGenerator {
     guard sentRequests.count == cluster.replicaCount,
       sentRequests.allSatisfy({ $0.request.timestamp == request.timestamp })
     else { return nil }
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(client: client.id),
       premise: "The client \(client.id) is waiting for the result of a request.",
       text: "The retry timer expires. What does the client do?",

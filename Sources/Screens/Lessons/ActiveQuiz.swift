@@ -2,7 +2,7 @@ internal import Language
 package import Scenarios
 
 /// The user's response to a question, and the solution once it is revealed.
-package struct QuestionResponse: Hashable, Sendable {
+package struct QuizResponse: Hashable, Sendable {
   package internal(set) var guess: StudentAnswer?
   /// The number of students who raised a hand for each choice.
   var votesPerChoice: [Int] = []
@@ -11,9 +11,9 @@ package struct QuestionResponse: Hashable, Sendable {
 }
 
 /// The question that is on the screen, with the user's response so far.
-package struct ActiveQuestion: Hashable, Sendable {
-  package let question: Question
-  package let response: QuestionResponse
+package struct ActiveQuiz: Hashable, Sendable {
+  package let question: QuizQuestion
+  package let response: QuizResponse
 
   package var isRevealed: Bool { response.solution != nil }
 }
@@ -28,20 +28,20 @@ extension Lesson {
 
   /// Returns the question, if any, that is asked or answered at a lesson stop (a point where the
   /// lesson waits for the user).
-  func questionBlock(at lessonStopIndex: Int) -> Scenario.QuestionBlock? {
+  func questionBlock(at lessonStopIndex: Int) -> Scenario.QuizBlock? {
     lineIndex(ofStop: lessonStopIndex).flatMap {
       scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0)
     }
   }
 
-  func activeQuestion(at lessonStopIndex: Int) -> ActiveQuestion? {
+  func activeQuiz(at lessonStopIndex: Int) -> ActiveQuiz? {
     guard let questionDefinition = questionBlock(at: lessonStopIndex) else { return nil }
-    var response = answers[questionDefinition.questionLineIndex] ?? QuestionResponse()
+    var response = answers[questionDefinition.questionLineIndex] ?? QuizResponse()
     // Keep the solution hidden while the question is being asked, even if the user has seen it and
     // then gone back.
     if lineIndex(ofStop: lessonStopIndex) == questionDefinition.questionLineIndex {
       response.solution = nil
     }
-    return ActiveQuestion(question: questionDefinition.question, response: response)
+    return ActiveQuiz(question: questionDefinition.question, response: response)
   }
 }

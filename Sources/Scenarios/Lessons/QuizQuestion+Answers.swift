@@ -1,7 +1,7 @@
 package import Language
 
 /// Listing a question's choices and parsing a student's answer.
-extension Question {
+extension QuizQuestion {
   /// Whether the choices are listed as 1), 2), 3) for the student to pick from.
   ///
   /// Choices such as `R1` and `R2` need no such list, because the student can type the replica's

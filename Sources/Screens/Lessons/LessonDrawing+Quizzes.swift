@@ -8,17 +8,17 @@ extension LessonDrawing {
   ///
   /// Before the answer is revealed they hold the choices or an input prompt; afterwards, the
   /// solution and its reasons.
-  func questionLines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
-    let response = activeQuestion.response
+  func questionLines(_ activeQuiz: ActiveQuiz, width: Int) -> [[Span]] {
+    let response = activeQuiz.response
     guard let solution = response.solution else {
-      return activeQuestion.question.choices.isEmpty
-        ? answerPrompt(activeQuestion).wrapped(width: width)
-        : choiceLines(activeQuestion, width: width)
+      return activeQuiz.question.choices.isEmpty
+        ? answerPrompt(activeQuiz).wrapped(width: width)
+        : choiceLines(activeQuiz, width: width)
     }
-    var lines = response.votesPerChoice.isEmpty ? [] : choiceLines(activeQuestion, width: width)
+    var lines = response.votesPerChoice.isEmpty ? [] : choiceLines(activeQuiz, width: width)
     var answerSpans = [
       Span(
-        "\(text(glyphs.done)) Answer: \(activeQuestion.question.correctAnswerText(solution))",
+        "\(text(glyphs.done)) Answer: \(activeQuiz.question.correctAnswerText(solution))",
         Style(.success, .bold))
     ]
     if let guess = response.guess, !solution.isCorrect(guess) {
@@ -26,7 +26,7 @@ extension LessonDrawing {
       let mark: String = display.isPlainMode ? "Your answer is wrong:" : text(glyphs.rejected)
       answerSpans.append(
         Span(
-          "  \(mark) \(activeQuestion.question.text(of: guess))\(feedbackSuffix)",
+          "  \(mark) \(activeQuiz.question.text(of: guess))\(feedbackSuffix)",
           .fault))
     } else if response.guess != nil, display.isPlainMode {
       answerSpans.append(Span("  Your answer is right."))
@@ -36,23 +36,23 @@ extension LessonDrawing {
     return lines
   }
 
-  private func answerPrompt(_ activeQuestion: ActiveQuestion) -> [Span] {
-    let kind = activeQuestion.question.answerKind ?? .word
-    if display.isPlainMode, activeQuestion.response.guess == nil {
+  private func answerPrompt(_ activeQuiz: ActiveQuiz) -> [Span] {
+    let kind = activeQuiz.question.answerKind ?? .word
+    if display.isPlainMode, activeQuiz.response.guess == nil {
       return [Span("type `answer` followed by \(kind.expectedInputText)")]
     }
-    guard let guess = activeQuestion.response.guess else {
+    guard let guess = activeQuiz.response.guess else {
       return [Span("type \(kind.expectedInputText)", .label)]
     }
-    return [Span("your answer: ", .label), Span(activeQuestion.question.text(of: guess))]
+    return [Span("your answer: ", .label), Span(activeQuiz.question.text(of: guess))]
   }
 
   /// Lays out a question's choices in one row if they fit, otherwise one per row.
   ///
   /// If the teacher has entered how many students chose each answer, the choices become a bar
   /// chart.
-  private func choiceLines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
-    let (question, response) = (activeQuestion.question, activeQuestion.response)
+  private func choiceLines(_ activeQuiz: ActiveQuiz, width: Int) -> [[Span]] {
+    let (question, response) = (activeQuiz.question, activeQuiz.response)
     let choiceLabels = question.choices.enumerated().map { index, choice in
       let isChosen = response.guess == .choice(index)
       let isCorrect = response.solution?.correctChoices.contains(index) == true

@@ -5,7 +5,7 @@ internal import PBFT
 internal import Simulation
 
 /// Generates quiz questions about a cluster's current state, and about what would happen next.
-struct QuestionGenerator {
+struct QuizGenerator {
   let world: World
   let formatter: EventFormatter
 

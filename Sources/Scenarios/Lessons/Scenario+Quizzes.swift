@@ -5,8 +5,8 @@ package import Simulation
 /// The questions in a scenario.
 extension Scenario {
   /// The lines of one question, from the `ask` to the `reveal`.
-  package struct QuestionBlock: Hashable, Sendable {
-    package let question: Question
+  package struct QuizBlock: Hashable, Sendable {
+    package let question: QuizQuestion
     /// The index of the `ask` line in the scenario.
     package let questionLineIndex: Int
     /// The index of the `reveal` line; nil if the answer is never revealed.
@@ -17,12 +17,12 @@ extension Scenario {
   }
 
   /// All questions in order.
-  package var questions: [QuestionBlock] {
+  package var questions: [QuizBlock] {
     lines.indices.compactMap { question(askedAt: $0) }
   }
 
   /// Returns the question that starts at the given line; nil if that line is not an `ask` line.
-  package func question(askedAt questionLineIndex: Int) -> QuestionBlock? {
+  package func question(askedAt questionLineIndex: Int) -> QuizBlock? {
     guard case .lesson(.ask(let text)) = lines[questionLineIndex].statement else { return nil }
     var choices: [LessonLine.Choice] = []
     var answer: AnswerExpression?
@@ -41,8 +41,8 @@ extension Scenario {
       }
     }
     let answerKind = choices.isEmpty ? answer?.kind : nil
-    return QuestionBlock(
-      question: Question(text, choices: choices.map(\.text), answerKind: answerKind),
+    return QuizBlock(
+      question: QuizQuestion(text, choices: choices.map(\.text), answerKind: answerKind),
       questionLineIndex: questionLineIndex,
       revealLineIndex: revealLineIndex,
       choices: choices, answer: answer, explanations: explanations)
@@ -50,7 +50,7 @@ extension Scenario {
 
   /// Returns the question whose answer is revealed at the given line; nil if that line reveals
   /// none.
-  package func question(revealedAt revealLineIndex: Int) -> QuestionBlock? {
+  package func question(revealedAt revealLineIndex: Int) -> QuizBlock? {
     guard case .lesson(.reveal) = lines[revealLineIndex].statement else { return nil }
     let questionLineIndex = lines[..<revealLineIndex].lastIndex {
       if case .lesson(.ask) = $0.statement { true } else { false }
@@ -64,7 +64,7 @@ extension Scenario {
   }
 }
 
-extension Scenario.QuestionBlock {
+extension Scenario.QuizBlock {
   /// Computes the correct answer from the simulation's current state.
   ///
   /// - Throws: `CommandError` if the answer is missing, cannot be evaluated, matches no choice, or

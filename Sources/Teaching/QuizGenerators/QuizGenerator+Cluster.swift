@@ -3,15 +3,15 @@ internal import PBFT
 internal import Simulation
 
 /// Quiz questions about cluster and quorum sizes, the primary of a view, and message counts.
-extension QuestionGenerator {
+extension QuizGenerator {
   /// Cluster sizes of the form n = 3f + 1 (§3).
   private static var optimalClusterSizes: [Int] { [4, 7, 10, 13] }
 
   /// Asks how many faulty replicas a cluster tolerates: f = floor((n - 1) / 3) (§3).
-  func faultToleranceQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func faultToleranceQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     let n = randomSource.integer(in: 4...16)
     let f = (n - 1) / 3
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(clusterSize: n),
       text: "How many faulty replicas can a cluster of \(n) replicas tolerate?",
       correctAnswer: "\(f)",
@@ -29,11 +29,11 @@ extension QuestionGenerator {
 
   /// Asks how many replicas two quorums share: at least f + 1, so at least one correct replica
   /// (§4).
-  func quorumOverlapQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func quorumOverlapQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     let size = randomSource.randomElement(of: Self.optimalClusterSizes)
     guard let cluster = Cluster(replicaCount: size) else { return nil }
     let (f, quorum) = (cluster.faultsTolerated, cluster.quorum)
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(clusterSize: size),
       premise: "There are \(size) replicas, and a quorum is 2f + 1 = \(quorum).",
       text: "At least how many replicas do any two quorums share?",
@@ -49,7 +49,7 @@ extension QuestionGenerator {
 
   /// Asks how many messages of one kind a request needs, such as (n - 1)^2 PREPAREs or n (n - 1)
   /// COMMITs (§4.2).
-  func messageCountQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func messageCountQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     let size = randomSource.randomElement(of: Self.optimalClusterSizes)
     guard let cluster = Cluster(replicaCount: size) else { return nil }
     let messageCounts = Cost(ofOneRequestIn: cluster)
@@ -63,7 +63,7 @@ extension QuestionGenerator {
       default:
         (messageCounts.commits, "each of the n replicas sends one to the n - 1 other replicas")
       }
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(clusterSize: size, messageKind: kind),
       text:
         "How many \(kind.rawValue)s are sent for one request with n = \(size) replicas and no faults, counting one per recipient?",
@@ -91,10 +91,10 @@ extension QuestionGenerator {
   }
 
   /// Asks which replica is the primary of a view: p = v mod n (§4).
-  func primaryOfViewQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func primaryOfViewQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     let view = View(randomSource.integerBelow(3 * cluster.replicaCount))
     let primary = settings.primary(of: view)
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(view: view), premise: "There are \(cluster.replicaCount) replicas.",
       text: "Which replica is the primary of view \(view.name)?", correctAnswer: "\(primary)",
       answerExplanations: ["with n replicas, the primary of view v is replica v mod n (section 4)"])
@@ -111,7 +111,7 @@ extension QuestionGenerator {
   }
 
   /// Asks what happens when some replicas crash: execution stops if fewer than n - f remain (§3).
-  func crashOutcomeQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func crashOutcomeQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     guard world.faultCount == 0, correctReplicas.count >= 3 else { return nil }
     var survivors = correctReplicas.map(\.id)
     let crashCount = randomSource.integer(
@@ -126,7 +126,7 @@ extension QuestionGenerator {
       "execution stops, but safety still holds",
       "two correct replicas may execute different requests",
     ]
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(otherReplicas: crashed.sorted()),
       premise: "All \(cluster.replicaCount) replicas are correct, and messages arrive in time.",
       text:

@@ -5,10 +5,10 @@ internal import PBFT
 internal import Simulation
 
 /// Questions about checkpoints and view changes (§4.3, §4.4).
-extension QuestionGenerator {
+extension QuizGenerator {
   /// Asks how many more CHECKPOINTs a replica needs for the 2f + 1 that make a checkpoint stable
   /// (§4.3).
-  func checkpointQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func checkpointQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     let candidates = correctReplicas.compactMap { replica in
       world.nextCheckpointTally(at: replica).flatMap { tally in
         tally.hasOwnCheckpoint && tally.conflictingCount == 0 && !tally.tally.isReached
@@ -18,7 +18,7 @@ extension QuestionGenerator {
     guard !candidates.isEmpty else { return nil }
     let (replica, checkpoint) = randomSource.randomElement(of: candidates)
     let (checkpointCount, requiredCount) = (checkpoint.tally.have, checkpoint.tally.need)
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(replica: replica.id, sequence: checkpoint.sequence),
       premise:
         "There are \(cluster.replicaCount) replicas. \(replica.id) has executed up to \(replica.lastExecuted.label) and has "
@@ -63,7 +63,7 @@ extension QuestionGenerator {
   /// Asks which sequence numbers a replica would report as prepared (the set P) in its VIEW-CHANGE.
   ///
   /// The answer is found by firing the replica's timer in a copy of the simulation.
-  func preparedSetQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func preparedSetQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     // The question is about certificates, but with MACs a VIEW-CHANGE only states what was
     // prepared, without proof.
     guard !settings.usesMACs else { return nil }
@@ -85,7 +85,7 @@ extension QuestionGenerator {
         } ?? ""
       return "\(slot.sequence.label) is \(latestPhase?.name ?? "not proposed")\(certificateNote)"
     }
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(replica: replica.id),
       premise:
         "\(replica.id)'s low watermark is \(replica.lowWatermark.number). In its log, \(slotDescriptions.joined(separator: ", ")).",
@@ -114,7 +114,7 @@ extension QuestionGenerator {
   /// Asks which PRE-PREPAREs (the set O) a NEW-VIEW contains.
   ///
   /// The answer is found by making a quorum of replicas time out in a copy of the simulation.
-  func newViewPrePreparesQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func newViewPrePreparesQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     // Skip this question with MACs. The NEW-VIEW is then computed differently, because one
     // replica's unproven claim to have prepared is not enough.
     guard !settings.usesMACs else { return nil }
@@ -152,7 +152,7 @@ extension QuestionGenerator {
         + (proofs.isEmpty ? "empty" : proofs.joined(separator: " "))
     }
     let rows = newViewSelection.rows.map { ($0.sequence, $0.digest) }
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(otherReplicas: candidates),
       premise:
         "Three of four replicas send VIEW-CHANGE (P lists prepared seq:request pairs). \(viewChangeDescriptions.joined(separator: ". ")).",
@@ -200,14 +200,14 @@ extension QuestionGenerator {
   }
 
   /// Asks which replica sends the NEW-VIEW (§4.4).
-  func newViewSenderQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func newViewSenderQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     let currentView = correctReplicas.map(\.view).max() ?? View(0)
     let view = View(currentView.number + 1 + randomSource.integerBelow(cluster.replicaCount))
     let newPrimary = settings.primary(of: view)
     let backups = correctReplicas.filter { $0.id != newPrimary }
     guard !backups.isEmpty else { return nil }
     let replica = randomSource.randomElement(of: backups)
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(replica: replica.id, view: view),
       premise: "There are \(cluster.replicaCount) replicas.",
       text:
@@ -228,7 +228,7 @@ extension QuestionGenerator {
   /// Asks whether a replica joins a view change (§4.5.2).
   ///
   /// The answer is found by delivering VIEW-CHANGEs in a copy of the simulation.
-  func joinViewChangeQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func joinViewChangeQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     let activeReplicas = correctReplicas.filter {
       $0.isActive && $0.transfer == nil && $0.viewChanges.isEmpty
     }
@@ -267,7 +267,7 @@ extension QuestionGenerator {
     let choiceTexts = [
       "it stays in view \(view.name)", "it also sends VIEW-CHANGE for view \(nextViewNumber)",
     ]
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(
         replica: recipient, view: View(nextViewNumber), otherReplicas: senders.sorted()),
       premise:

@@ -1,7 +1,7 @@
 package import Language
 
 /// A question as the student sees it, without its answer.
-package struct Question: Hashable, Sendable {
+package struct QuizQuestion: Hashable, Sendable {
   package let text: String
   /// The options of a multiple-choice question; empty if the answer is typed.
   package let choices: [String]
@@ -41,7 +41,7 @@ package enum StudentAnswer: Hashable, Sendable {
   case value(AnswerValue)
 }
 
-extension Question {
+extension QuizQuestion {
   /// Returns a student's answer as text.
   package func text(of studentAnswer: StudentAnswer) -> String {
     switch studentAnswer {

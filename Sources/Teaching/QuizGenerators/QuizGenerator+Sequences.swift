@@ -5,9 +5,9 @@ internal import PBFT
 internal import Simulation
 
 /// Questions about the phases, votes and watermarks of sequence numbers at one replica (§4.2).
-extension QuestionGenerator {
+extension QuizGenerator {
   /// Asks which phase a sequence number has reached at a replica.
-  func phaseQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func phaseQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     guard
       let (replica, slot) = randomSlot(&randomSource, where: { _, slot in slot.prePrepare != nil })
     else {
@@ -21,7 +21,7 @@ extension QuestionGenerator {
     guard let reachedPhase = latestPhase(replica), reachedPhase != .executed,
       replica.tentativeExecution?.sequence != slot.sequence
     else { return nil }
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(replica: replica.id, sequence: slot.sequence),
       premise: slotDescription(replica, slot),
       text: "Which phase has \(slot.sequence.label) reached locally at \(replica.id)?",
@@ -52,8 +52,7 @@ extension QuestionGenerator {
   }
 
   /// Asks how many more votes a replica needs to reach 2f PREPAREs or 2f + 1 COMMITs.
-  func missingVotesQuestion(_ kind: VoteKind, _ randomSource: inout RandomSource) -> QuestionDraft?
-  {
+  func missingVotesQuestion(_ kind: VoteKind, _ randomSource: inout RandomSource) -> QuizDraft? {
     func tally(_ slot: SlotSummary) -> QuorumTally {
       kind == .prepare ? slot.prepareTally : slot.commitTally
     }
@@ -67,7 +66,7 @@ extension QuestionGenerator {
       tally(slot).have, tally(slot).need, votesNeeded(slot)
     )
     let messageName = kind.messageKind.rawValue
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(replica: replica.id, sequence: slot.sequence),
       premise: slotDescription(replica, slot),
       text: "How many more \(messageName)s does \(replica.id) need "
@@ -107,7 +106,7 @@ extension QuestionGenerator {
   ///
   /// The answer is a COMMIT. To find one, the method tries delivering up to 12 messages to each
   /// non-faulty replica, using a fresh copy of the simulation each time.
-  func executionTriggerQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func executionTriggerQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     // The question does not apply if tentative execution is enabled, because replicas then execute
     // without waiting for COMMITs (§5.1).
     guard !settings.executesTentatively else { return nil }
@@ -142,7 +141,7 @@ extension QuestionGenerator {
     }
     guard distractors.count >= 2 else { return nil }
     let nextSequence = replica.lastExecuted.next
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(replica: replica.id, messageIDs: [envelope.id] + distractors.map(\.id)),
       premise: slotDescription(replica, world.slotSummary(of: nextSequence, at: replica)),
       text: "Which message lets \(replica.id) execute if it arrives next?",
@@ -172,7 +171,7 @@ extension QuestionGenerator {
   }
 
   /// Asks which sequence numbers a replica accepts: h < n <= H (§4.2, §4.3).
-  func watermarkQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func watermarkQuestion(_ randomSource: inout RandomSource) -> QuizDraft? {
     guard !correctReplicas.isEmpty else { return nil }
     let replica = randomSource.randomElement(of: correctReplicas)
     guard replica.isActive, replica.effectiveLowWatermark == replica.lowWatermark else {
@@ -181,7 +180,7 @@ extension QuestionGenerator {
     func acceptedRange(_ candidate: Replica) -> String {
       "\(candidate.lowWatermark.number + 1) to \(candidate.highWatermark.number)"
     }
-    var draft = QuestionDraft(
+    var draft = QuizDraft(
       subject: QuizSubject(replica: replica.id),
       premise:
         "\(replica.id)'s last stable checkpoint is at \(replica.lowWatermark.label), its last executed sequence number is "
