@@ -76,7 +76,7 @@ struct AttackSentences {
   }
 
   func verb(_ action: String, for replicas: [ReplicaID]) -> String {
-    action + (Set(replicas).count == 1 ? "s" : "")
+    agreeing(action, with: Set(replicas).count)
   }
 
   /// Groups the elements by key, in order of first appearance.

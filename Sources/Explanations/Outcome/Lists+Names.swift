@@ -26,7 +26,7 @@ extension [Principal] {
 
   /// Returns the names with the form of a verb that agrees with them.
   func with(_ plural: String, _ singular: String? = nil) -> String {
-    "\(names) \(Set(self).count == 1 ? singular ?? plural + "s" : plural)"
+    "\(names) \(agreeing(plural, or: singular, with: Set(self).count))"
   }
 }
 

@@ -28,7 +28,7 @@ extension RoundFormatter {
   func phrases(_ group: RoundSummary.Group) -> [String] {
     let (first, isOne): (RoundEvent, Bool) = (group.first, group.nodes.count == 1)
     func verb(_ plural: String, _ singular: String? = nil) -> String {
-      isOne ? singular ?? plural + "s" : plural
+      agreeing(plural, or: singular, with: group.nodes.count)
     }
     func sends(_ kinds: [Message.Kind]) -> [String] {
       group.kindsSent(among: kinds).prefix(1).map {

@@ -1,8 +1,3 @@
-/// A number with a noun that takes -s in the plural: `1 step`, `2 steps`.
-package func pluralised(_ count: Int, _ noun: String) -> String {
-  "\(count) \(noun)\(count == 1 ? "" : "s")"
-}
-
 extension [String] {
   /// The items as a list in a sentence: `R0, R1 and R2`.
   package func joinedAsList(with conjunction: String = "and") -> String {
@@ -22,21 +17,6 @@ extension String {
   package var endingWithFullStop: String {
     let lastMark: Character = last { !"\"')”’".contains($0) } ?? " "
     return lastMark.isPunctuation ? self : self + "."
-  }
-
-  /// The text with a space in place of each line feed.
-  package var onOneLine: String {
-    String(UnicodeScalarView(unicodeScalars.map { $0 == "\n" ? " " : $0 }))
-  }
-
-  /// Returns the text padded on the right with spaces to `length` characters.
-  package func padded(_ length: Int) -> String {
-    self + String(repeating: " ", count: max(length - count, 0))
-  }
-
-  /// Returns the text padded on the left with `filler` to `length` characters.
-  package func leftPadded(_ length: Int, with filler: Character = " ") -> String {
-    String(repeating: filler, count: max(length - count, 0)) + self
   }
 }
 
