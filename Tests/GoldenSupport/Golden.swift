@@ -6,20 +6,21 @@ public let isUpdatingGoldens = ProcessInfo.processInfo.environment["UPDATE_GOLDE
 
 /// Checks that a text matches a golden file in the checkout.
 ///
-/// With `UPDATE_GOLDEN=1`, overwrites the file instead.
+/// With `UPDATE_GOLDEN=1`, overwrites a file that does not match.
 public func expectGolden(
   _ actual: String, at relativePath: String, sourceLocation: SourceLocation = #_sourceLocation
 ) throws {
+  let expected = try? Checkout.text(of: relativePath)
+  guard actual != expected else { return }
   if isUpdatingGoldens {
     return try actual.write(toFile: Checkout.path(relativePath), atomically: true, encoding: .utf8)
   }
-  guard let expected = try? Checkout.text(of: relativePath) else {
+  guard let expected else {
     Issue.record(
       "there is no \(relativePath); UPDATE_GOLDEN=1 make test writes it",
       sourceLocation: sourceLocation)
     return
   }
-  guard actual != expected else { return }
   Issue.record(
     "\(relativePath) has changed; UPDATE_GOLDEN=1 make test writes it:\n\(difference(expected, actual))",
     sourceLocation: sourceLocation)

@@ -108,8 +108,6 @@ extension Parser {
     let expectedInput = "a file name in quotation marks"
     offer("\"", expectedInput)
     guard let token = next, token.kind == .quoted else { throw unexpectedTokenError(expectedInput) }
-    // The path is not Unicode-normalised, because a file system may distinguish characters that
-    // look the same.
     let path = token.text
     try checkLength(path, maxBytes: FileCommand.maxPathLength, at: token)
     skip()

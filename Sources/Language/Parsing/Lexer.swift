@@ -272,9 +272,8 @@ struct Lexer {
   }
 
   private func unprintableCharacterError(_ scalar: Unicode.Scalar) -> LanguageError {
-    scalar == TextEncoding.replacementScalar
-      ? parseError(
-        "these bytes are not UTF-8, UTF-16 or Windows-1252", "a file in UTF-8", at: column)
+    scalar == .invalidByte
+      ? parseError("these bytes are not UTF-8", "a file that is saved as UTF-8", at: column)
       : parseError(
         "the control character U+\(Self.hexadecimal(scalar)) is not allowed", "printable text",
         at: column)

@@ -206,19 +206,13 @@ extension Parser {
   }
 
   /// Parses a word or quoted string of at most `maxBytes` bytes of UTF-8.
-  ///
-  /// The result is in Unicode's composed form unless `skipsNormalisation` is set.
   mutating func text(_ expected: String, maxBytes: Int) throws(LanguageError) -> String {
     guard let token = next, [.word, .quoted].contains(token.kind) else {
       throw unexpectedTokenError(expected)
     }
-    // Skip normalisation for a string longer than `3 * maxBytes`, which would almost never shrink
-    // enough to fit.
-    let usesRawText = skipsNormalisation || token.text.utf8.count > 3 * maxBytes
-    let text = usesRawText ? token.text : normalisedToNFC(token.text)
-    try checkLength(text, maxBytes: maxBytes, at: token)
+    try checkLength(token.text, maxBytes: maxBytes, at: token)
     skip()
-    return text
+    return token.text
   }
 
   func checkLength(_ text: String, maxBytes: Int, at token: Token) throws(LanguageError) {

@@ -33,7 +33,6 @@ extension Parser {
       skip()
       var innerParser = try Parser(
         token.text, in: vocabulary, line: line, firstColumn: token.column + 1, isLiteral: true)
-      innerParser.skipsNormalisation = skipsNormalisation
       if innerParser.next?.kind == .quoted {
         throw innerParser.unexpectedTokenError("an operation such as put x 1")
       }

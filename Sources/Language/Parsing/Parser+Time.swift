@@ -61,9 +61,8 @@ extension Parser {
     if !isNew { offer { $0.branchNames.map { Completion($0, "a branch") } } }
     let expectedSyntax =
       "1 to \(Branch.maxNameLength) letters, digits, - or _, but not digits alone, as in crash-R2"
-    return try expectWord(as: "a valid branch name", expectedSyntax) { text in
-      let name: String = normalisedToNFC(text)
-      return Branch.isValidName(name) ? name : nil
+    return try expectWord(as: "a valid branch name", expectedSyntax) {
+      Branch.isValidName($0) ? $0 : nil
     }
   }
 

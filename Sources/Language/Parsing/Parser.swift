@@ -11,9 +11,6 @@ package struct Parser {
   /// Whether the line contains a comment.
   let hasComment: Bool
   private var index = 0
-  /// Whether strings are kept as written instead of being Unicode-normalised, so that a saved
-  /// session replays with its original values.
-  var skipsNormalisation = false
   /// Counts the logical operators, such as `and`, so that the parser can reject a condition that is
   /// too long.
   var operatorCount = 0

@@ -15,9 +15,8 @@ extension Session.Header {
     in line: String, number: Int, _ vocabulary: Vocabulary
   ) throws(LanguageError) -> (entry: Session.Entry?, hasComment: Bool) {
     func parse(ignoresTypography: Bool) throws(LanguageError) -> (Session.Entry?, Bool) {
-      var parser: Parser = try Parser(
+      let parser: Parser = try Parser(
         line, in: vocabulary, line: number, isLiteral: ignoresTypography)
-      parser.skipsNormalisation = true
       guard !parser.isAtEnd else { return (nil, parser.hasComment) }
       let entry: Session.Entry = try parser.parseLine { parser throws(LanguageError) in
         try parser.entry()

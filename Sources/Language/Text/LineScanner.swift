@@ -10,9 +10,6 @@ struct LineScanner: Sendable {
   private var context: Context = .command
   /// How many bytes of the line have been scanned, including its ending.
   private(set) var scannedByteCount: Int = 0
-  /// The byte offset at which the line's comment begins, if it has one.
-  private(set) var commentStart: Int?
-  private(set) var isASCII: Bool = true
 
   /// Continues searching for the end of the line; `line` holds all the bytes received so far.
   ///
@@ -22,7 +19,6 @@ struct LineScanner: Sendable {
       let byte: UInt8 = line[scannedByteCount]
       scannedByteCount += 1
       if byte == 0x0A || byte == 0x0D { return 1 }
-      if byte >= 0x80 { isASCII = false }
       switch context {
       case .escaped: context = .quoted
       case .quoted:
@@ -58,7 +54,7 @@ struct LineScanner: Sendable {
     let byte: UInt8 = line[scannedByteCount - 1]
     switch context {
     case .afterHash where byte >= 0x30 && byte <= 0x39 && scannedByteCount > 2: context = .command
-    case .afterHash: (context, commentStart) = (.comment, scannedByteCount - 2)
+    case .afterHash: context = .comment
     case .command where byte == 0x22: context = .quoted
     case .command where byte == 0x23:
       let previous: UInt8 = scannedByteCount > 1 ? line[scannedByteCount - 2] : 0x20

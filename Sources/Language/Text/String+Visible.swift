@@ -1,4 +1,9 @@
 extension Unicode.Scalar {
+  /// The mark for a byte of a damaged file that is not UTF-8.
+  ///
+  /// The lexer reports this scalar as an error, except in a comment.
+  package static let invalidByte: Unicode.Scalar = "\u{1A}"
+
   /// Whether the scalar can disturb the layout of printed text.
   ///
   /// Such scalars are control characters (except the tab), line and paragraph separators, and

@@ -4,7 +4,7 @@ extension TextLimits {
   ///
   /// It counts only lines that are certainly commands, so the parser still checks the limit. A
   /// lecture is left to the parser, and so is a session, whose beginning can be loaded.
-  static func lineOfExcessCommand(in bytes: [UInt8]) -> Int? {
+  package static func lineOfExcessCommand(in bytes: [UInt8]) -> Int? {
     let count: Int = bytes.count
     guard count > 2 * maxCommandCount else { return nil }
     // A word is packed into a number, because making a string of each takes seconds.
@@ -37,7 +37,7 @@ extension TextLimits {
 }
 
 extension LanguageError {
-  static func tooManyCommands(line: Int) -> LanguageError {
+  package static func tooManyCommands(line: Int) -> LanguageError {
     LanguageError(
       line: line, column: 1, problem: "the file has too many commands",
       expected: "at most \(TextLimits.maxCommandCount / 1_000_000) million")

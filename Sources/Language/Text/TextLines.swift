@@ -1,21 +1,22 @@
 /// The lines of a text, produced one at a time and without their line endings.
 package struct TextLines: Sequence, IteratorProtocol, Sendable {
-  private var reader: TextReader
+  private var splitter: LineSplitter = LineSplitter()
 
-  package init(_ text: String) { reader = TextReader(text) }
+  package init(_ text: String) {
+    splitter.append(Array(text.utf8))
+    splitter.finish()
+  }
 
   /// The number of the line that was returned last, counted from one.
-  package var lineNumber: Int { reader.lineNumber }
+  package var lineNumber: Int { splitter.lineNumber }
 
   /// Whether the line that was returned last had a line ending.
   ///
   /// Only the last line can lack one.
-  package var hadLineEnding: Bool { reader.hadLineEnding }
+  package var hadLineEnding: Bool { splitter.hadLineEnding }
 
   package mutating func next() -> String? {
-    // `try?` hides no error here: a reader created from a `String` enforces no limits, so it never
-    // throws.
-    (try? reader.nextLine()).map { String(decoding: $0, as: UTF8.self) }
+    splitter.nextLine().map { String(decoding: $0, as: UTF8.self) }
   }
 
   /// Returns the ASCII letters with which a line's command starts, in lower case.

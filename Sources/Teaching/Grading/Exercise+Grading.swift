@@ -12,11 +12,13 @@ extension Exercise {
       case .session(let session): grade(session, named: submission.name)
       case .unreadable(let problem): gradeForInvalidSubmission(submission.name, problem)
       }
-    if case .unreadable(let problem) = submission.content, !result.hasFullMarks, !submission.isEmpty
-    {
+    guard !result.hasFullMarks else { return result }
+    if submission.isInOtherEncoding {
+      result.markForReview(
+        line: result.submissionError?.line ?? 1, reason: "the file is not in UTF-8")
+    } else if case .unreadable(let problem) = submission.content, !submission.isEmpty {
       result.markForReview(line: problem.line, reason: "the file could not be read")
     }
-    if let warning = submission.encodingWarning { result.warnings.insert(warning, at: 0) }
     return result
   }
 
@@ -27,14 +29,16 @@ extension Exercise {
     guard !result.hasFullMarks else { return result }
     let isAnswer: Bool = submissionKind(of: submission) == .answer
     var mostPoints: Int = result.points
-    for other in otherFiles.map({ grade($0) }) {
+    for file in otherFiles {
+      let other: Grade = grade(file)
       let points: Int = max(other.points, other.review?.otherPoints ?? 0)
       guard points > mostPoints else { continue }
       mostPoints = points
       result.review = Grade.Review(
         line: result.submissionError?.line ?? 1,
         reason: (isAnswer ? "" : "this is not a valid answer, but ")
-          + "the student also handed in \(other.submissionName)",
+          + "the student also handed in \(file.name)"
+          + (file.isInOtherEncoding ? ", which is not in UTF-8" : ""),
         points: result.points, otherPoints: points)
     }
     return result

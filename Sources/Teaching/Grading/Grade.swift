@@ -16,7 +16,7 @@ package struct Grade: Hashable, Sendable {
   package internal(set) var submissionError: SubmissionError?
   /// The number of commands that the submission used.
   package let commandCount: Int
-  /// Remarks on text that was skipped, and on an encoding that was guessed.
+  /// Remarks on text that was skipped.
   package internal(set) var warnings: [LineWarning] = []
   /// Why a person should check the points; nil if they are certain.
   package internal(set) var review: Review?

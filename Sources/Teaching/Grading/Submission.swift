@@ -37,8 +37,8 @@ package struct Submission: Sendable {
 
   package let name: String
   let content: Content
-  /// A warning about the file's encoding, if it had to be guessed.
-  private(set) var encodingWarning: LineWarning?
+  /// Whether the file is not in UTF-8; a session is then read only up to the first such line.
+  package var isInOtherEncoding: Bool = false
   /// Whether the file has nothing but white space.
   private(set) var isEmpty: Bool = false
 
@@ -50,15 +50,6 @@ package struct Submission: Sendable {
   ///
   /// A list of commands has a stricter limit, `maxCommandListBytes`.
   package static let maxFileBytes: Int = 16_000_000
-
-  /// Reads the bytes of a file, in any encoding that ``DecodedText`` knows.
-  package init(_ name: String, bytes: [UInt8], isHTML: Bool = false, in world: World) {
-    do throws(TextProblem) {
-      let file: DecodedText = try DecodedText(bytes)
-      self.init(name, parsing: file.text, isHTML: isHTML, in: world)
-      encodingWarning = file.encodingWarning
-    } catch { self.init(name, unreadable: error.description) }
-  }
 
   /// Parses a submitted text as a saved session or a list of commands; `world` is the exercise's
   /// cluster.
@@ -82,6 +73,14 @@ package struct Submission: Sendable {
   package init(_ name: String, unreadable problem: String) {
     self.name = name
     content = .unreadable(Grade.SubmissionError(line: 1, text: problem))
+  }
+
+  /// Creates a submission for a text file in an encoding that the program does not read.
+  package init(_ name: String, notInUTF8AtLine line: Int) {
+    self.name = name
+    content = .unreadable(
+      Grade.SubmissionError(line: line, text: "the text is not in UTF-8; save the file as UTF-8"))
+    isInOtherEncoding = true
   }
 
   private static func commandList(_ text: String) -> Content {

@@ -6,8 +6,15 @@ internal import PromptLanguage
 /// A one-line error about a file's contents, or about a failure to access the file.
 struct FileError: Error {
   let message: String
+  /// What is wrong with the file's bytes, if that is the cause.
+  private(set) var textProblem: TextProblem?
 
   init(_ message: String) { self.message = message }
+
+  init(_ problem: TextProblem, in path: String) {
+    message = "\(path): \(problem)"
+    textProblem = problem
+  }
 
   static func unexpectedLecture(_ path: String) -> FileError {
     FileError(
@@ -16,13 +23,21 @@ struct FileError: Error {
 }
 
 /// Reads the text of a file or, if there is no such file, of the built-in scenario with that name.
-func readText(_ path: String) throws(FileError) -> DecodedText {
+func readText(_ path: String) throws(FileError) -> FileText {
   if access(path, F_OK) != 0 {
-    if let scenario = BuiltInScenario(named: path) { return DecodedText(text: scenario.text) }
+    if let scenario = BuiltInScenario(named: path) { return FileText(text: scenario.text) }
     throw FileError(
       "\(path): there is no such file or demo; `pbftscope demos` lists the demos")
   }
-  return try InputFile(path, expected: "a scenario").text()
+  return try readText(of: InputFile(path, expected: "a scenario"))
+}
+
+/// Reads a file that must be a scenario, a lecture or a saved session.
+private func readText(of file: InputFile) throws(FileError) -> FileText {
+  if let kind = try FileKind(of: file) {
+    throw kind.wrongKindError(file.name, expected: "a scenario")
+  }
+  return try FileText(reading: file)
 }
 
 /// Reads up to `count` bytes of a file from offset `start`; returns nil if the file cannot be read.
@@ -50,15 +65,10 @@ func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenari
 }
 
 func readTextOrExit(_ path: String, from file: InputFile? = nil) throws -> String {
-  do {
-    let contents: DecodedText = try file?.text() ?? readText(path)
-    if let warning = contents.encodingWarning {
-      StandardStreams.writeWarnings([warning], about: path)
-    }
-    return contents.text
-  } catch let fileError as FileError {
-    throw fail(fileError.message)
-  }
+  do throws(FileError) {
+    if let file { return try readText(of: file).text }
+    return try readText(path).text
+  } catch { throw fail(error.message) }
 }
 
 /// Parses a scenario or a session, and never follows a lecture to its parts.

@@ -1,5 +1,4 @@
 internal import Language
-internal import Platform
 
 /// A kind of file that this program writes but cannot open as a scenario.
 ///
@@ -7,9 +6,13 @@ internal import Platform
 enum FileKind {
   case trace, svg, textScreenshot, export
 
+  /// The number of first bytes that is enough to tell the kinds apart.
+  static let sampleSize: Int = 1_000
+
   /// Detects the kind from a file's first bytes; returns nil for a scenario, a session or an
   /// unknown file.
-  init?(_ bytes: [UInt8]) {
+  init?(of file: InputFile) throws(FileError) {
+    let bytes: [UInt8] = try file.peek(Self.sampleSize)
     guard let firstLine = Self.firstContentLine(of: bytes) else { return nil }
     if firstLine.hasPrefix("{"), firstLine.contains("\"pbftscope-trace\"") {
       self = .trace
@@ -26,19 +29,9 @@ enum FileKind {
     }
   }
 
-  /// Returns the first line that is neither blank nor a comment, looking only at the first 1,000
-  /// bytes.
+  /// Returns the first line that is neither blank nor a comment.
   static func firstContentLine(of bytes: [UInt8]) -> String? {
-    let leadingText: String = (try? DecodedText(Array(bytes.prefix(1_000))).text) ?? ""
-    return TextLines(leadingText).first { !TextLines.isBlankOrComment($0) }
-  }
-
-  /// Detects the kind of the file at a path.
-  init?(at path: String) {
-    guard let bytes = readBytes(of: path, from: 0, count: 1_000), let kind = FileKind(bytes) else {
-      return nil
-    }
-    self = kind
+    TextLines(String(decoding: bytes, as: UTF8.self)).first { !TextLines.isBlankOrComment($0) }
   }
 
   /// The name of the kind for error messages, such as `a trace`.

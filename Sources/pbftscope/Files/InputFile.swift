@@ -1,24 +1,26 @@
 internal import Language
 internal import Platform
 
-/// A file or pipe that is read once, from its beginning to its end.
+/// A file or pipe that is read once, from its beginning to its end, as UTF-8.
+///
+/// A file that has a byte order mark for UTF-16 is converted first.
 final class InputFile {
   /// The name of the file in error messages.
   let name: String
+  /// False if the file was converted, in which case UTF-8 cannot be appended to it.
+  private(set) var isStoredAsUTF8: Bool = true
+  /// A phrase for error messages, such as `a scenario`.
+  private let expected: String
   private let descriptor: Int32
   /// The file's size in bytes, or 0 for a pipe or standard input.
   private var size: Int = 0
-  /// Bytes that `peekFirstBytes()` has read and `nextChunk()` has not returned yet.
+  /// Bytes that have been read, and that `nextChunk()` has not returned yet.
   private var peekedBytes: [UInt8] = []
+  private var readCount: Int = 0
+  private var isAtEnd: Bool = false
 
   private static let chunkSize: Int = 1 << 16
-  /// The maximum number of bytes that `peekFirstBytes()` returns, which is enough to distinguish a
-  /// trace from a scenario.
-  private static let peekByteCount: Int = 1_000
 
-  /// Opens the file at `path`.
-  ///
-  /// `expected` is a phrase for error messages, such as `a scenario`.
   init(_ path: String, expected: String) throws(FileError) {
     var status: stat = stat()
     guard stat(path, &status) == 0 else {
@@ -29,60 +31,67 @@ final class InputFile {
     }
     let descriptor: Int32 = open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw FileError("\(path): cannot be read; check its permissions") }
-    (name, self.descriptor) = (path, descriptor)
+    (name, self.expected, self.descriptor) = (path, expected, descriptor)
+    guard status.st_mode & S_IFMT == S_IFREG else { return }
     size = Int(status.st_size)
+    // Only a trace can be larger than the limit, and is then read in chunks. No text begins with a
+    // zero byte, and Foundation traps on some short files that do.
+    guard size <= TextLimits.maxFileSize, try peek(1) != [0] else { return }
+    var encoding: String.Encoding = .utf8
+    // If this fails, the bytes stay as they are, so that their reader can name the faulty line.
+    guard let text = try? String(contentsOfFile: path, usedEncoding: &encoding) else { return }
+    (peekedBytes, isAtEnd, isStoredAsUTF8) = (Array(text.utf8), true, encoding == .utf8)
   }
 
-  private init() { (name, descriptor) = ("standard input", STDIN_FILENO) }
+  private init() { (name, expected, descriptor) = ("standard input", "text", STDIN_FILENO) }
 
   static func standardInput() -> InputFile { InputFile() }
 
   deinit { if descriptor != STDIN_FILENO { close(descriptor) } }
 
-  /// Returns the first bytes of the file without consuming them.
-  func peekFirstBytes() throws(FileError) -> [UInt8] {
-    while peekedBytes.count < Self.peekByteCount {
-      let chunk: [UInt8] = try readChunk()
-      if chunk.isEmpty { break }
-      peekedBytes += chunk
+  /// Returns the next `count` bytes, or fewer at the end of the file, without consuming them.
+  func peek(_ count: Int) throws(FileError) -> [UInt8] {
+    while peekedBytes.count < count, !isAtEnd { peekedBytes += try readChunk() }
+    return count < peekedBytes.count ? Array(peekedBytes[..<count]) : peekedBytes
+  }
+
+  /// Returns the whole file without consuming it; throws if it exceeds `TextLimits.maxFileSize`.
+  func peekAllBytes() throws(FileError) -> [UInt8] {
+    let limit: Int = TextLimits.maxFileSize
+    guard size <= limit, case let bytes = try peek(limit + 1), bytes.count <= limit else {
+      throw FileError.tooLong(name, expected: expected)
     }
-    return Array(peekedBytes.prefix(Self.peekByteCount))
+    return bytes
   }
 
   /// Returns the next available bytes, or an empty array at the end of the file.
   func nextChunk() throws(FileError) -> [UInt8] {
     defer { peekedBytes = [] }
-    return peekedBytes.isEmpty ? try readChunk() : peekedBytes
-  }
-
-  /// Reads and decodes the whole file, which must be a scenario or a saved session.
-  func text() throws(FileError) -> DecodedText {
-    if let kind = FileKind(try peekFirstBytes()) {
-      throw kind.wrongKindError(name, expected: "a scenario")
-    }
-    let tooLongError: FileError = FileError.tooLong(name, expected: "a scenario")
-    guard size <= TextLimits.maxFileSize else { throw tooLongError }
-    var bytes: [UInt8] = []
-    bytes.reserveCapacity(size)
-    while case let chunk = try nextChunk(), !chunk.isEmpty {
-      guard bytes.count + chunk.count <= TextLimits.maxFileSize else { throw tooLongError }
-      bytes += chunk
-    }
-    return try DecodedText(bytes, of: name)
+    return peekedBytes.isEmpty && !isAtEnd ? try readChunk() : peekedBytes
   }
 
   private func readChunk() throws(FileError) -> [UInt8] {
     var chunk: [UInt8] = [UInt8](repeating: 0, count: Self.chunkSize)
-    while true {
-      let count: Int = read(descriptor, &chunk, chunk.count)
-      if count >= 0 { return Array(chunk[..<count]) }
-      // Treat a read error on standard input, for example from a terminal that has hung up, as the
-      // end of the file.
-      if descriptor == STDIN_FILENO, errno != EINTR { return [] }
-      guard errno == EINTR else {
-        throw FileError("\(name): cannot be read completely: \(lastSystemError)")
-      }
+    var count: Int
+    repeat {
+      // On macOS, Foundation shares the position in a file such as `/dev/stdin`, so it must not move.
+      count =
+        size > 0
+        ? pread(descriptor, &chunk, chunk.count, off_t(readCount))
+        : read(descriptor, &chunk, chunk.count)
+    } while count < 0 && errno == EINTR
+    // Treat a read error on standard input, for example from a terminal that has hung up, as the
+    // end of the file.
+    guard count >= 0 || descriptor == STDIN_FILENO else {
+      throw FileError("\(name): cannot be read completely: \(lastSystemError)")
     }
+    let bytes: [UInt8] = Array(chunk[..<max(count, 0)])
+    if readCount == 0, let problem = TextProblem(formatOf: bytes) {
+      throw FileError(problem, in: name)
+    }
+    readCount += bytes.count
+    isAtEnd = bytes.isEmpty
+    return bytes
   }
 }
 
@@ -91,12 +100,5 @@ extension FileError {
     let megabytes: Int = TextLimits.maxFileSize / 1_000_000
     return FileError(
       "\(path): the file is too long; expected \(expected) of at most \(megabytes) MB")
-  }
-}
-
-extension DecodedText {
-  /// Decodes the bytes of a file; `path` is used in the error message.
-  init(_ bytes: [UInt8], of path: String) throws(FileError) {
-    do throws(TextProblem) { try self.init(bytes) } catch { throw FileError("\(path): \(error)") }
   }
 }

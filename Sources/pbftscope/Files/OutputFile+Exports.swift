@@ -42,8 +42,8 @@ extension OutputFile {
   /// Returns whether any of the file's first three lines, ignoring blank lines and comments, parses
   /// as part of a scenario; false for an exported file.
   private static func looksLikeScenario(_ path: String) -> Bool {
-    let bytes: [UInt8] = readBytes(of: path, from: 0, count: 100_000) ?? []
-    let text: String = (try? DecodedText(bytes).text) ?? String(decoding: bytes, as: UTF8.self)
+    let bytes: [UInt8] = (try? InputFile(path, expected: "a file").peek(100_000)) ?? []
+    let text: String = String(decoding: bytes, as: UTF8.self)
     // A configuration line such as `world n=4` parses only if a command follows it, so append the
     // command `step`.
     if !isExport(bytes), LectureFile.isLecture(text) { return true }

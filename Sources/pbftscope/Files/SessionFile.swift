@@ -18,7 +18,7 @@ enum SessionFile {
     let session: Session?
     /// Whether the session can be saved back to its file without losing anything, such as comments.
     let isSafeToOverwrite: Bool
-    var report: ReplayReport
+    let report: ReplayReport
     /// The lecture whose first part this is, with the path from which it can be read again.
     var lecture: (value: Lecture, path: String)?
     /// The lesson or file that holds the scenario, and no session.
@@ -49,14 +49,14 @@ enum SessionFile {
       report = ReplayReport()
     }
 
-    init(_ loaded: SessionReader.LoadedSession, from file: DecodedText) {
+    init(_ loaded: SessionReader.LoadedSession) {
       history = loaded.history
       session = loaded.scenario.session
       scenario = loaded.scenario
       isSafeToOverwrite =
         session != nil && session?.ignoredLastLine == nil && !loaded.hasComments
-        && loaded.report.matchesSavedRun && file.encodingWarning == nil
-      report = loaded.report.adding(file.encodingWarning)
+        && loaded.report.matchesSavedRun
+      report = loaded.report
       // The file lists the lesson stops (points where the lesson waits) that the user has reached.
       // Ignore those after a gap: given stops 1, 2 and 4, the lesson resumes from stop 2.
       let consecutiveLessonStops = loaded.reachedLessonStops.enumerated().prefix {
@@ -94,20 +94,19 @@ enum SessionFile {
     by read: SessionReadFunction = readWithoutScreen,
     partialLoadCommand: (Int) -> String
   ) throws(FileError) -> LoadedRun {
-    let contents: DecodedText = try readText(path)
-    if let lecture = try Lecture(contents.text, at: path) {
+    let text: String = try readText(path).text
+    if let lecture = try Lecture(text, at: path) {
       var run: LoadedRun = LoadedRun(lecture.parts[0], limit: limit)
       run.lecture = (lecture, access(path, F_OK) == 0 ? absolutePath(of: path) : path)
-      run.report = run.report.adding(contents.encodingWarning)
       return run
     }
-    var reader = SessionReader(contents.text, stepLimit: limit, upTo: line)
+    var reader = SessionReader(text, stepLimit: limit, upTo: line)
     do throws(SessionProblem) {
       if try read(&reader) {
-        var run: LoadedRun = LoadedRun(reader.loadedSession, from: contents)
+        var run: LoadedRun = LoadedRun(reader.loadedSession)
         if run.session == nil {
-          run.source = LectureReader.File(at: path, text: contents.text).source
-          run.comments = Comments(in: contents.text)
+          run.source = LectureReader.File(at: path, text: text).source
+          run.comments = Comments(in: text)
         }
         return run
       }

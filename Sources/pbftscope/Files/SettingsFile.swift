@@ -48,8 +48,8 @@ struct SettingsFile {
     guard bytes.count <= maxBytes else {
       throw FileError("the file is too long; expected at most \(maxBytes / 1_000) kB")
     }
-    do throws(TextProblem) {
-      return try DecodedText(bytes).text
-    } catch { throw FileError(error.description) }
+    do throws(FileError) {
+      return try FileText(reading: InputFile(path, expected: "a settings file")).text
+    } catch { throw FileError(error.textProblem?.description ?? error.message) }
   }
 }

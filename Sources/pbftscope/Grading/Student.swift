@@ -23,7 +23,7 @@ struct Student: Sendable {
     let submission: Submission
     let submissionKind: Exercise.SubmissionKind
     let resultName: String
-    /// The student's other readable files, if the chosen one is not clearly an answer.
+    /// The student's other text files, if the chosen one is not clearly an answer.
     var alternatives: [Submission] = []
     /// Notes that say which files are not graded, and why.
     let notes: [String]
@@ -148,7 +148,8 @@ struct Student: Sendable {
       rivals.filter {
         !$0.entry.isAuxiliaryFile && $0.entry.pathBytes != bestCandidate.file.entry.pathBytes
       }
-      .map { Self.read($0, for: exercise) }.filter { exercise.submissionKind(of: $0) >= leastKind }
+      .map { Self.read($0, for: exercise) }
+      .filter { $0.isInOtherEncoding || exercise.submissionKind(of: $0) >= leastKind }
     let skippedFileNotes: [String] = otherFiles.filter { $0.upload?.isReceipt != true }.map {
       "\($0.entry.path): not graded, because \(bestCandidate.file.entry.path) is graded for this student"
     }
@@ -161,11 +162,15 @@ struct Student: Sendable {
 
   private static func read(_ studentFile: File, for exercise: Exercise) -> Submission {
     let file: SubmittedFile = studentFile.entry
-    if studentFile.upload?.isReceipt == true {
+    // A receipt that cannot be read gets the same error as any other file.
+    if studentFile.upload?.isReceipt == true,
+      let receipt = try? file.read(atMost: Submission.maxFileBytes).text
+    {
       let answer: Submission = Submission(
-        file.path, parsing: BlackboardName.typedAnswer(inReceipt: file), in: exercise.history.world)
+        file.path, parsing: BlackboardName.typedAnswer(inReceipt: receipt),
+        in: exercise.history.world)
       return exercise.submissionKind(of: answer) >= .invalidAnswer
-        || BlackboardName.hasTypedAnswer(inReceipt: file)
+        || BlackboardName.hasTypedAnswer(inReceipt: receipt)
         ? answer
         : Submission(
           file.path, unreadable: "this is a receipt without commands; hand in a plain text file")
@@ -178,10 +183,17 @@ struct Student: Sendable {
 
   private static func readContent(of file: SubmittedFile, for exercise: Exercise) -> Submission {
     do throws(FileError) {
-      return Submission(
-        file.path, bytes: try file.read(atMost: Submission.maxFileBytes),
-        isHTML: file.isTypedAnswer || file.isWebPage, in: exercise.history.world
-      )
-    } catch { return Submission(file.path, unreadable: error.message) }
+      let content: FileText = try file.read(atMost: Submission.maxFileBytes)
+      var submission: Submission = Submission(
+        file.path, parsing: content.text, isHTML: file.isTypedAnswer || file.isWebPage,
+        in: exercise.history.world)
+      submission.isInOtherEncoding = content.hasInvalidBytes
+      return submission
+    } catch {
+      if case .notUTF8(let line) = error.textProblem {
+        return Submission(file.path, notInUTF8AtLine: line)
+      }
+      return Submission(file.path, unreadable: error.textProblem?.description ?? error.message)
+    }
   }
 }

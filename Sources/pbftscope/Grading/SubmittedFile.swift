@@ -84,21 +84,22 @@ struct SubmittedFile: Sendable {
     return names.sorted { $0.lexicographicallyPrecedes($1) }.map { SubmittedFile(prefix + $0) }
   }
 
-  /// Reads all bytes of a regular file; throws if the file is larger than `limit` bytes.
-  func read(atMost limit: Int) throws(FileError) -> [UInt8] {
+  /// Reads the text of a regular file; throws if the file is larger than `limit` bytes.
+  func read(atMost limit: Int) throws(FileError) -> FileText {
     let unreadableError: FileError = FileError("the file cannot be read; check its permissions")
     let descriptor: Int32 = Self.withPath(pathBytes) { open($0, O_RDONLY | O_CLOEXEC | O_NONBLOCK) }
     guard descriptor >= 0 else { throw unreadableError }
     defer { close(descriptor) }
     var status: stat = stat()
-    guard fstat(descriptor, &status) == 0 else { throw unreadableError }
+    guard fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
+      throw unreadableError
+    }
     guard status.st_size <= limit else {
       throw FileError("the file is too long; expected at most \(limit / 1_000_000) MB")
     }
-    var content: [UInt8] = [UInt8](repeating: 0, count: Int(status.st_size))
-    let count: Int = pread(descriptor, &content, Int(status.st_size), 0)
-    guard count == content.count else { throw unreadableError }
-    return content
+    // A `String` cannot hold a path that is not UTF-8, so such a file goes by its descriptor.
+    let readablePath: String = String(validUTF8: pathBytes) ?? "/dev/fd/\(descriptor)"
+    return try FileText(reading: InputFile(readablePath, expected: "a submission"))
   }
 
   private static func withPath<Value>(_ path: [UInt8], _ body: (UnsafePointer<CChar>) -> Value)
@@ -181,7 +182,8 @@ extension SubmittedFile {
   /// Whether this is a web page that could hold an answer, unlike one that `export` writes.
   var isPageWithoutScript: Bool {
     isWebPage
-      && (try? read(atMost: 1_000_000)).map { $0.firstRange(of: "<script".utf8) == nil } == true
+      && (try? read(atMost: 1_000_000)).map { $0.text.utf8.firstRange(of: "<script".utf8) == nil }
+        == true
   }
 
   /// Whether the extension is that of a web page or of a common archive, document or image format.

@@ -62,22 +62,6 @@ final class JournalFile {
     return flock(descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK
   }
 
-  /// Reads the file from its start, until the end or until at least `limit` bytes have been read.
-  ///
-  /// The file is read in 64 KiB blocks, so the result can be longer than `limit`.
-  func contents(limit: Int) throws(FileError) -> [UInt8] {
-    var bytes: [UInt8] = []
-    var buffer = [UInt8](repeating: 0, count: 1 << 16)
-    while true {
-      if bytes.count >= limit { return bytes }
-      let count = pread(descriptor, &buffer, buffer.count, off_t(bytes.count))
-      if count < 0, errno == EINTR { continue }
-      guard count >= 0 else { throw FileError("\(path) cannot be read: \(lastSystemError)") }
-      if count == 0 { return bytes }
-      bytes += buffer[..<count]
-    }
-  }
-
   /// Appends text; if writing fails, any partly written text is removed.
   func append(_ text: String) throws(FileError) {
     let bytes = Array(((endsMidLine ? "\n" : "") + text).utf8)

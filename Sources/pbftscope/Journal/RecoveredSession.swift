@@ -18,11 +18,8 @@ struct RecoveredSession {
   init(of file: JournalFile, limit: Int, by read: SessionReadFunction = readWithoutScreen)
     throws(FileError)
   {
-    guard file.length <= TextLimits.maxFileSize else {
-      throw FileError.tooLong(file.path, expected: "a session")
-    }
-    let decodedFile: DecodedText = try DecodedText(
-      try file.contents(limit: TextLimits.maxFileSize), of: file.path)
+    let input: InputFile = try InputFile(file.path, expected: "a session")
+    let decodedFile: FileText = try FileText(reading: input)
     let loadedSession: SessionReader.LoadedSession?
     var damageWarnings: [String] = []
     do throws(SessionProblem) {
@@ -42,12 +39,13 @@ struct RecoveredSession {
       damageWarnings = ["line \(error.line): ignored the last line: \(error.problem)"]
     }
     guard let loadedSession else { throw SessionFile.cancelledError(file.path) }
-    loadedRun = SessionFile.LoadedRun(loadedSession, from: decodedFile)
+    loadedRun = SessionFile.LoadedRun(loadedSession)
     warnings = damageWarnings + loadedRun.report.lines
     // New steps can be appended only if replaying the file reproduced the saved run. Otherwise the
     // step numbers in the file would not match those in memory.
     isAppendable =
-      decodedFile.isUTF8 && damageWarnings.isEmpty && loadedRun.session?.ignoredLastLine == nil
+      input.isStoredAsUTF8 && !decodedFile.hasInvalidBytes && damageWarnings.isEmpty
+      && loadedRun.session?.ignoredLastLine == nil
       && loadedRun.report.matchesSavedRun
     file.endsMidLine = decodedFile.text.utf8.last != 0x0A
   }
@@ -57,18 +55,8 @@ struct RecoveredSession {
   ///
   /// Without that heading, appended steps would be read as part of the scenario.
   static func hasSessionHeader(_ file: JournalFile) throws(FileError) -> Bool {
-    // The `session` line is nearly always near the start, so try the first 64 KiB before the whole
-    // file.
-    for byteLimit in [1 << 16, TextLimits.maxFileSize] {
-      let bytes: [UInt8] = try file.contents(limit: byteLimit)
-      do throws(TextProblem) {
-        if Session.hasSessionHeader(in: try DecodedText(bytes).text) { return true }
-      } catch .binary {
-        // A power cut can leave a new journal with nothing but zeros.
-        return false
-      } catch { throw FileError("\(file.path): \(error)") }
-      if bytes.count < byteLimit { break }
-    }
-    return false
+    let input: InputFile = try InputFile(file.path, expected: "a session")
+    return Session.hasSessionHeader(
+      in: String(decoding: try input.peek(TextLimits.maxFileSize), as: UTF8.self))
   }
 }

@@ -24,7 +24,7 @@ struct SolvedExercisesFile {
   init(in folder: StateFolder) {
     path = "\(folder.path)/solved"
     guard let bytes = readBytes(of: path, from: 0, count: Self.maxBytes) else { return }
-    let lines: [String] = TextLines((try? DecodedText(bytes).text) ?? "").filter { !$0.isEmpty }
+    let lines: [String] = TextLines(String(decoding: bytes, as: UTF8.self)).filter { !$0.isEmpty }
     let headerWords = lines.first?.split(separator: " ") ?? []
     guard headerWords.count == 2, headerWords[0] == "solved", let version = Int(headerWords[1])
     else {

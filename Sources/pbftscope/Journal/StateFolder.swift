@@ -189,8 +189,7 @@ extension StateFolder.Entry {
       let tail = readBytes(
         of: path, from: max(0, byteCount - Self.bytesToReadPerEnd), count: Self.bytesToReadPerEnd)
     else { return "unreadable: permission denied" }
-    let lines = ((try? DecodedText(head).text) ?? "").split(
-      separator: "\n", omittingEmptySubsequences: false)
+    let lines = Array(TextLines(String(decoding: head, as: UTF8.self)))
     // A journal starts with a scenario, which ends at the `session` line. Check that the scenario
     // parses, unless it is too long to fit in `head`.
     if let sessionLineIndex = lines.dropLast().firstIndex(where: { $0.hasPrefix("session ") }) {

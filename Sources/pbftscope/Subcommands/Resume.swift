@@ -151,7 +151,7 @@ struct Resume: ParsableCommand {
   private func openJournal(_ folder: StateFolder) throws(FileError) -> JournalFile {
     if let file {
       let journal = try JournalFile(appendingTo: SessionFile.absolutePath(of: file))
-      if let kind = FileKind(at: journal.path) {
+      if let kind = try FileKind(of: InputFile(journal.path, expected: "a session")) {
         throw kind.wrongKindError(file, expected: "a session from `pbftscope resume --list`")
       }
       guard try RecoveredSession.hasSessionHeader(journal) else { throw noSessionError(file) }

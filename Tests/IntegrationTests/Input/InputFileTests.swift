@@ -26,7 +26,7 @@ import Testing
   @Test func `curly quotes and no-break spaces do not change a scenario's meaning`() throws {
     let setupLines = "request alice put x a\u{a0}\r\nrun 1s\r\n"
     let text = setupLines + "expect R1 holds x a\r\nexpect not R1 holds x “a”\r\n"
-    for encoding in [String.Encoding.utf8, .utf16, .windowsCP1252] {
+    for encoding in [String.Encoding.utf8, .utf16] {
       let result = try Program.run("run \(try writeFile(text, encoding, "a.pbft"))")
       #expect(result.status == 1 && result.output.contains("line 4: `expect not R1 holds x a`"))
       #expect(result.output.contains("1 of 2 expectations held"), "\(result.output)")
@@ -70,15 +70,15 @@ import Testing
   @Test func `commands pasted with Markdown fences and curly quotes work in --plain mode`()
     throws
   {
-    func output(_ text: String, _ encoding: String.Encoding) throws -> String {
+    func output(_ text: String) throws -> String {
       try Program.shell(
-        "'\(Program.path)' --plain --no-journal < \(try writeFile(text, encoding, "in"))"
+        "'\(Program.path)' --plain --no-journal < \(try writeFile(text, .utf8, "in"))"
       ).output
     }
-    let cleanOutput = try output("crash R1\nwhy alice\nnote \"é\"\ncut R0>R2\n", .utf8)
+    let cleanOutput = try output("crash R1\nwhy alice\nnote \"é\"\ncut R0>R2\n")
     let pastedInput = "```\r\n:crash\u{a0}R1\r\n: why\u{a0}alice\rnote “é”\r\ncut R0＞R2\r\n```"
     #expect(cleanOutput.contains("R1 crash"), "\(cleanOutput)")
-    #expect(try output(pastedInput, .utf16) == cleanOutput)
+    #expect(try output("\u{feff}" + pastedInput) == cleanOutput)
   }
 
   @Test func `grading accepts a correct solution that is saved as UTF-16 with no-break spaces`()

@@ -13,23 +13,6 @@ import Testing
     try scratch.createFiles(["enter": "\n"])
   }
 
-  /// The scalars are the bytes of a Turkish title in Windows-1254 and a German one in Mac Roman.
-  @Test(arguments: [
-    ("title \"Birincil \u{E7}\u{F6}kt\u{FC}\u{F0}\u{FC}nde\"", true),
-    ("title \"Gr\u{9A}\u{A7}e\"", true),
-    ("# J\u{FC}rgen", false),
-  ])
-  func `a guessed encoding is reported, unless it affects only a comment`(
-    line: String, isReported: Bool
-  ) throws {
-    let bytes = "\(line)\nrun 1s\n".unicodeScalars.map { UInt8($0.value) }
-    try Data(bytes).write(to: URL(fileURLWithPath: scratch.path + "/a.pbft"))
-    for arguments in Self.readers + ["--plain < a.pbft"] {
-      let output = try scratch.run(arguments).output
-      #expect(output.contains("line 1: assumed Windows-1252") == isReported, "\(arguments)")
-    }
-  }
-
   @Test(arguments: readers)
   func `a note that replaces another gets a warning`(arguments: String) throws {
     try scratch.createFiles([

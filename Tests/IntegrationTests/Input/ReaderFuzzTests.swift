@@ -57,7 +57,8 @@ import Testing
       .map(
         RepositoryFiles.text)
     fuzz(samples, count: 120) { bytes, seed in
-      guard var scenario = try? Scenario(parsing: DecodedText(bytes).text) else { return false }
+      let text = String(decoding: bytes, as: UTF8.self)
+      guard var scenario = try? Scenario(parsing: text) else { return false }
       if (try? Scenario(parsing: scenario.text))?.statements != scenario.statements {
         fail("the scenario changes when it is written and read again", seed)
       }
@@ -99,7 +100,7 @@ import Testing
     try #require(
       samples.count > sessionsFromPastReleases.count, "some samples are in the current format")
     fuzz(samples, count: 120) { bytes, seed in
-      guard let text = try? DecodedText(bytes).text else { return false }
+      let text = String(decoding: bytes, as: UTF8.self)
       do throws(SessionProblem) {
         _ = try SessionReader.read(text, limit: 300)
         return true
@@ -133,7 +134,8 @@ import Testing
       } + ["kill primary\ndelay 0 1 500 ms\nput x 1\nsplit {0,1} {2,3}\nwait 2 seconds\n"]
     fuzz(samples, count: 60, atLeast: 20) { bytes, seed in
       let exercise = exercises[Int(seed % UInt64(exercises.count))]
-      let grade = exercise.grade(Submission("anna", bytes: bytes, in: exercise.history.world))
+      let text = String(decoding: bytes, as: UTF8.self)
+      let grade = exercise.grade(Submission("anna", parsing: text, in: exercise.history.world))
       if !(0...grade.maxPoints).contains(grade.points) { fail("\(grade.points) points", seed) }
       return grade.submissionError == nil
     }
@@ -145,7 +147,7 @@ import Testing
       "key F6 step\nkey x drop\nkey ctrl-b stop back\nkey \"\\\"\" page-ladder\nkey * crash\n",
     ]
     fuzz(samples, count: 300, atLeast: 90) { bytes, seed in
-      guard let text = try? DecodedText(bytes).text else { return false }
+      let text = String(decoding: bytes, as: UTF8.self)
       let errors = DisplayPreferences(parsing: text).parseErrors
       let validLineNumbers = 1...max(1, Array(TextLines(text)).count)
       if !errors.allSatisfy({ validLineNumbers.contains($0.line) }) {
@@ -167,7 +169,7 @@ import Testing
         let result = try? Program.run("diff \(originalPath) \(path)")
         if ![1, 2].contains(result?.status) { fail("diff: \(String(describing: result))", seed) }
       }
-      guard let text = try? DecodedText(bytes).text else { return false }
+      let text = String(decoding: bytes, as: UTF8.self)
       let values = TextLines(text).map { try? JSON(parsing: Array($0.utf8)) }
       for case let value? in values where (try? JSON(parsing: Array(value.text.utf8))) != value {
         fail("a value changes when it is written and read again", seed)

@@ -8,17 +8,12 @@ import Testing
 @Suite struct `Unicode text in output files` {
   static let scenarioPath = "Tests/ScreensTests/Golden/texts.pbft"
 
-  /// Returns whether the text is in Unicode's composed normal form (NFC).
-  private func isNFCNormalised(_ text: String) -> Bool {
-    text.utf8.elementsEqual(text.precomposedStringWithCanonicalMapping.utf8)
-  }
-
   @Test func `Unicode text appears unchanged in plain output and in the trace`() throws {
     let scratch = try ScratchDirectory()
     let result = try Program.run("run \(Self.scenarioPath) --plain --trace \(scratch.path)/x.jsonl")
     let trace = try scratch.text(of: "x.jsonl")
 
-    #expect(result.status == 0 && isNFCNormalised(result.output) && isNFCNormalised(trace))
+    #expect(result.status == 0)
     #expect(result.output.contains(#"alice/1  put "键" "值😀é""#))
     #expect(result.output.contains("שָׁלוֹם עולם (12), مرحبا."))
     #expect(trace.contains(#""operation":"append שם שלום""#))
@@ -32,7 +27,6 @@ import Testing
 
     let loadedSession = try SessionReader.read(session)
 
-    #expect(isNFCNormalised(session))
     #expect(loadedSession.history.world == player.history.world)
     #expect(loadedSession.history.branches.map(\.name) == ["主崩溃"])
     let resavedFile = SessionWriter.fileContents(

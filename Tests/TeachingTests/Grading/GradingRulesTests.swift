@@ -120,21 +120,11 @@ extension Exercise {
 }
 
 @Suite struct `The text of a submission` {
-  private static let submissionFiles: [[UInt8]] = [
-    [0xFF, 0xFE, 0x68, 0, 0x65, 0, 0x61, 0, 0x6C, 0, 0x0D, 0, 0x0A, 0],
-    "# Jürgen\r\nheal\r\n".unicodeScalars.map { UInt8($0.value) },
-    Array("heal\u{A0}\n".utf8), Array("```\nheal\n```\n".utf8), Array(": heal\n".utf8),
-    Array("# old Mac\rheal all\r".utf8),
-  ]
-
-  @Test(arguments: submissionFiles)
-  func `a student's file may use UTF-16, Latin-1, any line ending or a Markdown code fence`(
-    bytes: [UInt8]
-  )
-    throws
-  {
-    let exercise = try Exercise(Exercise.partitionExerciseText)
-    let grade = exercise.grade(Submission("x", bytes: bytes, in: exercise.history.world))
+  @Test(arguments: [
+    "# Jürgen\r\nheal\r\n", "heal\u{A0}\n", "```\nheal\n```\n", ": heal\n", "# old Mac\rheal all\r",
+  ])
+  func `a student's file may use any line ending or a Markdown code fence`(text: String) throws {
+    let grade = try Exercise(Exercise.partitionExerciseText).grade(text)
     #expect(grade.points == 5 && grade.submissionError == nil, "\(grade)")
   }
 

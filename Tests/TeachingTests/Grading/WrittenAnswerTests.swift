@@ -74,11 +74,4 @@ import Testing
     let grade = try Exercise("task \"t\"\ngoal alice/2 accepted \"//a\"").grade("\(line)\nget x")
     #expect(grade.hasFullMarks, "\(grade)")
   }
-
-  @Test func `a guessed encoding is reported with the grade`() throws {
-    let exercise = try Self.exercise.get()
-    let bytes = "Jürgen\nheal".unicodeScalars.map { UInt8($0.value) }
-    let grade = exercise.grade(Submission("x", bytes: bytes, in: exercise.history.world))
-    #expect(grade.points == 5 && grade.warnings.first?.text.contains("Windows-1252") == true)
-  }
 }

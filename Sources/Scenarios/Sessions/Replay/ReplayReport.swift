@@ -41,13 +41,6 @@ package struct ReplayReport: Sendable {
 
   package init() {}
 
-  /// Returns the report with a warning about the file, if there is one, as its first line.
-  package func adding(_ warning: LineWarning?) -> ReplayReport {
-    var report: ReplayReport = self
-    if let warning { report.lines.insert(warning.description, at: 0) }
-    return report
-  }
-
   /// Creates the report of a finished replay.
   ///
   /// A complete session file ends with a checksum. Set `isPartial` if reading stopped before the

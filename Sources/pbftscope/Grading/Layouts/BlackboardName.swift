@@ -54,28 +54,25 @@ struct BlackboardName {
 
   /// Returns `ann` from a receipt whose first line is `Name: Ann Lee (ann)`.
   private static func userInReceipt(_ file: SubmittedFile) -> Substring? {
-    guard let line = lines(ofReceipt: file).first?.trimmed, line.hasSuffix(")") else { return nil }
+    var lines: TextLines = TextLines((try? file.read(atMost: 1_000_000).text) ?? "")
+    guard let line = lines.next()?.trimmed, line.hasSuffix(")") else { return nil }
     return line.dropLast().split(separator: "(").last
   }
 
   /// Returns the part of a receipt that the student typed, with the original line numbers.
   ///
   /// A receipt without the English heading of that part is returned whole.
-  static func typedAnswer(inReceipt file: SubmittedFile) -> String {
-    let lines: [String] = lines(ofReceipt: file)
+  static func typedAnswer(inReceipt receipt: String) -> String {
+    let lines: [String] = Array(TextLines(receipt))
     let start: Int = lines.firstIndex { $0.trimmed == "Submission Field:" }.map { $0 + 1 } ?? 0
     return String(repeating: "\n", count: start)
       + lines[start...].prefix { $0.trimmed != "Comments:" }.joined(separator: "\n")
   }
 
   /// Returns whether the student typed anything into the English field for the submission.
-  static func hasTypedAnswer(inReceipt file: SubmittedFile) -> Bool {
-    let text: String = typedAnswer(inReceipt: file)
+  static func hasTypedAnswer(inReceipt receipt: String) -> Bool {
+    let text: String = typedAnswer(inReceipt: receipt)
     return text.hasPrefix("\n") && text.contains(where: \.isLetter)
       && !text.contains("There is no student submission text data")
-  }
-
-  private static func lines(ofReceipt file: SubmittedFile) -> [String] {
-    Array(TextLines((try? DecodedText(file.read(atMost: 1_000_000)).text) ?? ""))
   }
 }

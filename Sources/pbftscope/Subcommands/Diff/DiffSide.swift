@@ -80,7 +80,7 @@ struct DiffSide {
   private static func open(_ path: String) throws -> (file: InputFile, isJSON: Bool) {
     do throws(FileError) {
       let file: InputFile = try InputFile(path, expected: "a scenario or a trace")
-      let line: String = FileKind.firstContentLine(of: try file.peekFirstBytes()) ?? ""
+      let line: String = FileKind.firstContentLine(of: try file.peek(FileKind.sampleSize)) ?? ""
       return (file, ["{", "["].contains(TextNormalizer.normalized(line).unicodeScalars.first))
     } catch { throw fail(error.message) }
   }

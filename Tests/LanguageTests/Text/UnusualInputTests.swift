@@ -4,56 +4,11 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Pairs of canonically equivalent strings that consist of different Unicode scalars.
-private let equivalentPairs = [
-  ("\u{E9}", "e\u{301}"), ("\u{1EC7}", "e\u{302}\u{323}"), ("한", "\u{1112}\u{1161}\u{11AB}"),
-  ("が", "か\u{3099}"), ("שּׁ", "ש\u{5C1}\u{5BC}"), ("Å", "\u{212B}"), ("豈", "\u{F900}"),
-]
+@Suite struct `Letters outside ASCII` {
+  @Test func `a decomposed accent is kept as it was written`() throws {
+    let line = "request alice put x \"e\u{301}\""
 
-@Suite struct `Unicode normalisation` {
-  @Test(arguments: equivalentPairs)
-  func `canonically equivalent strings parse to identical bytes`(
-    composed: String, decomposed: String
-  ) throws {
-    func scenario(_ letter: String) throws -> Scenario {
-      try Scenario(
-        parsing: """
-          title "\(letter)"
-          say "\(letter)x"
-          request alice put \(letter) "\(letter)"
-          request alice "append \(letter) \(letter)"
-          expect alice/1 accepted \(letter)
-          name \(letter)
-          note "\(letter)"
-          stop "\(letter)"
-
-          """)
-    }
-
-    let (fromComposed, fromDecomposed) = (try scenario(composed), try scenario(decomposed))
-
-    #expect(Array(fromComposed.text.utf8) == Array(fromDecomposed.text.utf8))
-    #expect(
-      Array(try Scenario(parsing: fromComposed.text).text.utf8) == Array(fromComposed.text.utf8))
-    var worlds = [World(Configuration()), World(Configuration())]
-    _ = try worlds[0].perform(fromComposed.commands[0])
-    _ = try worlds[1].perform(fromDecomposed.commands[0])
-    #expect(worlds[0].stateHash == worlds[1].stateHash)
-  }
-
-  @Test func `the parser also normalises characters that are written as Unicode escape sequences`()
-    throws
-  {
-    let command = try Command(parsing: #"request alice put x "e\u{301}""#, in: Vocabulary())
-
-    #expect(Array(command.text.utf8) == Array("request alice put x \"\u{E9}\"".utf8))
-  }
-
-  @Test func `file names are not normalised`() throws {
-    let name = "caf\("e\u{301}").pbft"
-    let command = try FileCommand.table.value(parsing: "load \"\(name)\"", in: Vocabulary())
-
-    #expect(command.text.utf8.elementsEqual("load \"\(name)\"".utf8))
+    #expect(try Command(parsing: line, in: Vocabulary()).text.utf8.elementsEqual(line.utf8))
   }
 
   @Test func `a value in decomposed Unicode form survives saving and loading a session`() throws {
