@@ -34,9 +34,11 @@ final class InputFile {
     (name, self.expected, self.descriptor) = (path, expected, descriptor)
     guard status.st_mode & S_IFMT == S_IFREG else { return }
     size = Int(status.st_size)
-    // Only a trace can be larger than the limit, and is then read in chunks. No text begins with a
-    // zero byte, and Foundation traps on some short files that do.
-    guard size <= TextLimits.maxFileSize, try peek(1) != [0] else { return }
+    // A trace begins with `{`, and is left to be read in chunks because it can have any length. No
+    // text begins with a zero byte, and Foundation traps on some short files that do.
+    guard size <= TextLimits.maxFileSize, let firstByte = try peek(1).first,
+      firstByte != UInt8(ascii: "{"), firstByte != 0
+    else { return }
     var encoding: String.Encoding = .utf8
     // If this fails, the bytes stay as they are, so that their reader can name the faulty line.
     guard let text = try? String(contentsOfFile: path, usedEncoding: &encoding) else { return }
