@@ -32,6 +32,9 @@ func flags(_ flags: String..., if condition: BuildSettingCondition? = nil) -> [S
 /// For the modules that handle every simulated message or every cell of a frame.
 let hot: [SwiftSetting] = common + flags("-O") + flags("-Osize", if: .when(traits: ["FastBuild"]))
 
+/// For the soak test, which the screen never runs.
+let hotUnlessFast: [SwiftSetting] = hot + flags("-Onone", if: .when(traits: ["FastBuild"]))
+
 /// For the modules that compute every frame or write every line of a trace.
 ///
 /// No other module gains by inlining their code, so the packaged build need not wait for it.
@@ -110,7 +113,9 @@ let package = Package(
       name: "FileFormats", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
       swiftSettings: warm),
     .target(name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot),
-    .target(name: "SoakTest", dependencies: ["PBFT", "Simulation", "Search"], swiftSettings: hot),
+    .target(
+      name: "SoakTest", dependencies: ["PBFT", "Simulation", "Search"], swiftSettings: hotUnlessFast
+    ),
     .target(
       name: "Teaching",
       dependencies: [
