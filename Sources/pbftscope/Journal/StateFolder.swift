@@ -189,7 +189,8 @@ extension StateFolder.Entry {
       let tail = readBytes(
         of: path, from: max(0, byteCount - Self.bytesToReadPerEnd), count: Self.bytesToReadPerEnd)
     else { return "unreadable: permission denied" }
-    let lines = Array(TextLines(String(decoding: head, as: UTF8.self)))
+    // The last element is the unfinished line, which is empty if `head` ends with a line break.
+    let lines = Array(TextLines(String(decoding: head, as: UTF8.self) + "\n"))
     // A journal starts with a scenario, which ends at the `session` line. Check that the scenario
     // parses, unless it is too long to fit in `head`.
     if let sessionLineIndex = lines.dropLast().firstIndex(where: { $0.hasPrefix("session ") }) {

@@ -99,6 +99,17 @@ import Testing
 
   private static let session = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\n"
 
+  @Test(arguments: [("\n", "step 0"), ("", "empty session")])
+  func `a listed journal has begun once its session line is complete`(
+    ending: String, summary: String
+  ) throws {
+    try scratch.createFiles([
+      "pbftscope/2027-01-05-193456-10293-viewed.pbft": "world seed=1\nsession 1 \"0.1\"" + ending
+    ])
+    let result = try Program.shell("XDG_STATE_HOME=\(scratch.path) '\(Program.path)' resume --list")
+    #expect(result.output.contains(summary), "\(result.output)")
+  }
+
   @Test func `resuming a session adds a missing final newline before appending to the file`() throws
   {
     let text = Self.session + "note \"my last words\""
