@@ -21,6 +21,8 @@ package struct TextAttributes: Hashable, Sendable {
   package var foreground: Colour
   package var background: Colour
   package var emphasis: Emphasis
+  /// Whether a style may turn the text's colour into a fill, by asking for reverse video.
+  package var allowsFill: Bool = true
 
   package init(
     _ foreground: Colour = .terminalDefault, on background: Colour = .terminalDefault,
@@ -80,6 +82,11 @@ package struct Theme: Hashable, Sendable {
       }
     let index = Int(style.role.rawValue)
     var result = index < table.count ? table[index] : table.first ?? .standard
+    var style = style
+    if !result.allowsFill, style.emphasis.contains(.reverse) {
+      style.emphasis.remove(.reverse)
+      style.emphasis.insert(.bold)
+    }
     if result.emphasis.union(style.emphasis).contains(.recentlyChanged) {
       result.emphasis.insert(.underline)
     }

@@ -29,19 +29,20 @@ package enum Themes {
         checkpointAndCatchUp: 147, leader: 220, label: 110, key: 222, lesson: 230,
         requestColours: [51, 208, 135, 230], executedText: 194, executedFill: 22, freeText: 247,
         freeFill: 236)),
-    sixteen: darkSixteenColourAttributes, monochrome: monochromeEmphasis)
+    sixteen: withoutRequestFills(darkSixteenColourAttributes), monochrome: monochromeEmphasis)
 
   package static let light = Theme(
     name: "light",
-    indexed256: attributeTable(
-      background: 231,
-      Colours(
-        plain: 234, muted: 241, headerText: 231, headerBackground: 24, frame: 244, focus: 16,
-        prePrepare: 27, prepare: 130, commit: 23, viewChange: 54, fault: 88, client: 238,
-        checkpointAndCatchUp: 60, leader: 94, label: 24, key: 94, lesson: 18,
-        requestColours: [26, 131, 52, 17], executedText: 234, executedFill: 114, freeText: 241,
-        freeFill: 254)),
-    sixteen: lightSixteenColourAttributes, monochrome: monochromeEmphasis)
+    indexed256: withoutRequestFills(
+      attributeTable(
+        background: 231,
+        Colours(
+          plain: 234, muted: 241, headerText: 231, headerBackground: 24, frame: 244, focus: 16,
+          prePrepare: 27, prepare: 130, commit: 23, viewChange: 54, fault: 88, client: 238,
+          checkpointAndCatchUp: 60, leader: 94, label: 24, key: 94, lesson: 18,
+          requestColours: [26, 131, 52, 17], executedText: 234, executedFill: 114, freeText: 241,
+          freeFill: 254))),
+    sixteen: withoutRequestFills(lightSixteenColourAttributes), monochrome: monochromeEmphasis)
 
   package static let highContrast = Theme(
     name: "high-contrast",
@@ -53,7 +54,7 @@ package enum Themes {
         checkpointAndCatchUp: 189, leader: 220, label: 231, key: 228, lesson: 231,
         requestColours: [51, 178, 141, 230], executedText: 231, executedFill: 22, freeText: 251,
         freeFill: 236)),
-    sixteen: darkSixteenColourAttributes, monochrome: monochromeEmphasis)
+    sixteen: withoutRequestFills(darkSixteenColourAttributes), monochrome: monochromeEmphasis)
 
   /// A theme without colour, even on a colour terminal.
   package static let mono = Theme(
@@ -103,6 +104,17 @@ package enum Themes {
       attributes(colours.label), attributes(colours.key, .bold), attributes(colours.lesson, .bold),
       attributes(colours.key),
     ] + colours.requestColours.map { attributes($0, .bold) } + cells
+  }
+
+  /// Keeps the requests' letters unfilled, for a table in which they share colours with the phases.
+  ///
+  /// A filled letter would look like a cell of the logs in that phase.
+  private static func withoutRequestFills(_ attributes: [TextAttributes]) -> [TextAttributes] {
+    var table = attributes
+    for role in [Role.requestA, .requestB, .requestC, .requestD] {
+      table[Int(role.rawValue)].allowsFill = false
+    }
+    return table
   }
 
   /// The text attributes for dark terminals with 8 or 16 colours, indexed by `Role.rawValue`.
