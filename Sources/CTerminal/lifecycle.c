@@ -113,20 +113,20 @@ static void leave_screen(void) {
   if (terminal.mouse) tcflush(terminal.fd, TCIFLUSH);
 }
 
-static void set_modes(bool colour) {
+static void set_modes(void) {
   nonl();
   // Pending input must not interrupt the drawing of a frame.
   typeahead(-1);
   curs_set(0);
   leaveok(stdscr, TRUE);
-  if (colour && has_colors()) {
+  if (has_colors()) {
     start_color();
     use_default_colors();
     terminal.colours = COLORS;
   }
 }
 
-CTStart ct_start(bool mouse, bool colour) {
+CTStart ct_start(bool mouse) {
   static bool registered;
   if (terminal.running) return CTStartRunning;
   release();
@@ -165,7 +165,7 @@ CTStart ct_start(bool mouse, bool colour) {
   }
   block_sigttou(true);
   reset_colour_pairs();
-  set_modes(colour);
+  set_modes();
   crash_begin();
   terminal.running = true;
   terminal.mouse = mouse;

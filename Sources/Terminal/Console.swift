@@ -10,7 +10,7 @@ package import Cells
 /// A typical loop calls ``present(_:theme:)`` and then handles the inputs that
 /// ``wait(milliseconds:)`` returns.
 package struct Console: ~Copyable {
-  /// The terminal's colour depth; `.none` if colour was turned off.
+  /// The terminal's colour depth.
   package let depth: ColourDepth
 
   /// The glyphs that the terminal can show: ASCII in a non-UTF-8 locale or on the Linux console,
@@ -30,13 +30,12 @@ package struct Console: ~Copyable {
   ///
   /// - Parameters:
   ///   - mouse: Whether to capture the mouse. The user then holds Shift to select text.
-  ///   - colour: Whether to use colour. If false, only bold, reverse and underline are used.
   ///   - escapeDelay: The value of the variable `ESCDELAY`, if it is set.
   /// - Throws: `ConsoleError` if there is no usable terminal, before anything is written to it.
-  package init(mouse: Bool = true, colour: Bool = true, escapeDelay: String? = nil)
+  package init(mouse: Bool = true, escapeDelay: String? = nil)
     throws(ConsoleError)
   {
-    if let error = ConsoleError(ct_start(mouse, colour)) { throw error }
+    if let error = ConsoleError(ct_start(mouse)) { throw error }
     let info = ct_info()
     attributeTable = AttributeTable(colourCount: Int(info.colours))
     depth = attributeTable.depth

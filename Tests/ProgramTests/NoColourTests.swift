@@ -21,7 +21,7 @@ extension ProgramInTerminal {
         try terminal.runProgram(prefix: environment)
       }
       try await terminal.waitForText("? help")
-      for keys in ["llll", "Lt", "Q", "V", "R", "T", "C", "b"] { try terminal.type(keys) }
+      for keys in ["llll", "L", "Q", "V", "R", "T", "C", "b"] { try terminal.type(keys) }
       try await terminal.waitForText("What if")
       try terminal.press("Escape")
       try await terminal.eventually("it is closed", terminal.screen) {
@@ -34,6 +34,23 @@ extension ProgramInTerminal {
       #expect(rawOutput.contains("\u{1B}[1m") || rawOutput.contains(";1m"))
       #expect(rawOutput.contains("\u{1B}[7m") || rawOutput.contains(";7m"))
       #expect(!rawOutput.contains(#/\x1B\[([0-9;]*;)?[34][0-8](;[0-9;]*)?m/#))
+    }
+
+    @Test(arguments: [
+      ("env NO_COLOR=1", "--theme dark", ""), ("", "--theme mono", "t"),
+      ("env NO_COLOR=1", "", "t"),
+    ])
+    func `a flag or the theme key brings the colours back`(
+      environment: String, arguments: String, keys: String
+    ) async throws {
+      let terminal = try Tmux()
+      try await terminal.waitForText("$")
+      try terminal.runProgram(arguments, prefix: environment)
+      try await terminal.waitForText("? help")
+      if !keys.isEmpty { try terminal.type(keys) }
+      try await terminal.eventually("it has colours", terminal.colouredScreen) {
+        $0.contains("38;5;")
+      }
     }
   }
 }

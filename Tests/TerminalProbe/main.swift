@@ -20,8 +20,7 @@ do {
 }
 
 func start() throws(ConsoleError) {
-  var console = try Console(
-    mouse: !options.contains("--no-mouse"), colour: !options.contains("--no-colour"))
+  var console = try Console(mouse: !options.contains("--no-mouse"))
   let reason = options.contains("--bench") ? benchmark(&console) : run(&console)
   if let reason { printToStandardError("saved on \(reason)\n") }
   console.close()

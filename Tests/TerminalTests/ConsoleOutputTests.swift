@@ -67,25 +67,6 @@ extension RealTerminalTests {
       #expect(try terminal.colouredScreen().contains("38;2;95;175;255"))
     }
 
-    @Test func `with colour turned off, the output has bold text but no colour escape codes`()
-      async throws
-    {
-      let terminal = try Tmux()
-      let recordingURL = FileManager.default.temporaryDirectory
-        .appendingPathComponent(UUID().uuidString)
-      defer { try? FileManager.default.removeItem(at: recordingURL) }
-      try terminal.record(to: recordingURL.path)
-
-      try terminal.runProbe("--no-colour")
-      try await terminal.waitForText("probe 80x24")
-      try terminal.press("q")
-      try await terminal.expectExit(status: 0)
-
-      let rawOutput = try String(decoding: Data(contentsOf: recordingURL), as: UTF8.self)
-      #expect(rawOutput.contains("\u{1B}[1m") || rawOutput.contains(";1m"))
-      #expect(!rawOutput.contains(#/\x1B\[([0-9;]*;)?[34][0-9](;[0-9;]*)?m/#))
-    }
-
     @Test func `the screen size comes from the terminal, not from LINES and COLUMNS`() async throws
     {
       _ = try await ProbeProgram.startInTerminal(

@@ -50,7 +50,7 @@ typedef struct {
 
 typedef struct {
   int32_t columns, rows;
-  // The number of colours, or 0 if colour is unsupported or turned off.
+  // The number of colours, or 0 if colour is unsupported.
   int32_t colours;
   // Whether the locale's encoding is UTF-8, and whether it is Latin-1.
   bool utf8, latin1;
@@ -74,7 +74,7 @@ CTCapabilities ct_capabilities(void);
 int32_t ct_symbol_width(void);
 
 // Takes control of the terminal. The terminal is restored by ct_stop, at exit or on a crash.
-CTStart ct_start(bool mouse, bool colour);
+CTStart ct_start(bool mouse);
 // Returns the value of TERM, or an empty string if it is unset.
 const char *_Nonnull ct_term(void);
 CTInfo ct_info(void);

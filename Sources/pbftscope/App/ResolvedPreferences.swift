@@ -12,22 +12,25 @@ struct ResolvedPreferences {
 
   var isPlain: Bool { displayPreferences.isPlain ?? false }
 
+  /// The theme that a flag or a setting names, or else the one that `NO_COLOR` asks for.
+  private var chosenTheme: Theme? {
+    let wantsNoColour = !ProcessInfo.processInfo.environment["NO_COLOR", default: ""].isEmpty
+    return displayPreferences.theme ?? (wantsNoColour ? Themes.mono : nil)
+  }
+
   /// The theme that the user chose, or else a guess to use until the terminal has reported its
   /// background colour.
   var theme: Theme {
-    displayPreferences.theme
+    chosenTheme
       ?? Themes.theme(forTerminalColours: ProcessInfo.processInfo.environment["COLORFGBG"])
   }
 
   func makeConsole() throws(ConsoleError) -> Console {
-    let environment = ProcessInfo.processInfo.environment
-    let wantsColour = environment["NO_COLOR", default: ""].isEmpty && theme.name != "mono"
     var console = try Console(
-      mouse: displayPreferences.capturesMouse ?? true, colour: wantsColour,
-      escapeDelay: environment["ESCDELAY"])
+      mouse: displayPreferences.capturesMouse ?? true,
+      escapeDelay: ProcessInfo.processInfo.environment["ESCDELAY"])
     console.request(
-      backgroundColour: displayPreferences.theme == nil,
-      symbolWidth: displayPreferences.isASCIIOnly == nil)
+      backgroundColour: chosenTheme == nil, symbolWidth: displayPreferences.isASCIIOnly == nil)
     return console
   }
 

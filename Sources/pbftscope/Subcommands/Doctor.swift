@@ -87,7 +87,7 @@ struct Doctor: ParsableCommand {
     let sizeAdvice =
       "; the tabs need \(minimumScreenSize.columns)x\(minimumScreenSize.rows), so make the window larger"
     let noColourNote =
-      environment["NO_COLOR", default: ""].isEmpty ? "" : "; turned off because NO_COLOR is set"
+      environment["NO_COLOR", default: ""].isEmpty ? "" : "; NO_COLOR makes mono the default theme"
     let localeVariable = ["LC_ALL", "LC_CTYPE", "LANG"].first {
       !environment[$0, default: ""].isEmpty
     }
