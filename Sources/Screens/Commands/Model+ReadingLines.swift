@@ -19,6 +19,10 @@ extension Model {
   /// Reads a line as a shared word, a command, the name of a key or another wording, in that order.
   mutating func execute(line: String) throws(InputRefusal) -> UpdateEffect {
     if let effect = try executeSharedWord(line) { return effect }
+    if let number = stopNumber(in: line) {
+      try goTo(stopNumber: number)
+      return .none
+    }
     let command: PromptCommand
     do throws(LanguageError) {
       command = try PromptCommand(parsing: line, in: Vocabulary(world.configuration))
@@ -32,6 +36,22 @@ extension Model {
       return try executeWithLenientParsing(line, rejectedWith: error)
     }
     return try execute([command])
+  }
+
+  /// Reads `stop 2` in a lesson, where the number is a stop's, and not that of a replica to crash.
+  private func stopNumber(in line: String) -> Int? {
+    let words = line.lowercasedWords
+    guard lesson?.isTaught == true, words.count == 2, words[0] == "stop" else { return nil }
+    return Int(words[1])
+  }
+
+  private mutating func goTo(stopNumber number: Int) throws(InputRefusal) {
+    let count = lesson?.stopCount ?? 0
+    guard number >= 1, number <= count else {
+      throw .line("there is no stop \(number); this lesson has \(pluralised(count, "stop"))")
+    }
+    returnToTab()
+    try goTo(stop: number - 1)
   }
 
   /// Performs the action of a key binding whose name the user typed.

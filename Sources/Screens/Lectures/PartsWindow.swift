@@ -3,11 +3,12 @@ internal import Language
 internal import Scenarios
 
 /// The table of contents, in which the parts are played, renamed, moved and deleted.
-struct PartsWindow: ListWindow {
+struct PartsWindow: NumberedListWindow {
   private static let numberWidth: Int = 4
   private static let minimumWidth: Int = 72
 
   var selectedItemIndex: Int
+  var typedNumber: Int = 0
   /// The title while it is being edited.
   private var editor: LineEditor?
   /// Whether the old title is still selected, so that typing replaces it.
@@ -86,6 +87,7 @@ struct PartsWindow: ListWindow {
       return true
     }
     let entries: [PartList.Entry] = context.scene.parts.entries
+    if selectByNumber(key, among: entries.count, &context) { return true }
     let number: Int = selectedItemIndex + 1
     switch key {
     case .enter: chooseSelectedItem(&context)

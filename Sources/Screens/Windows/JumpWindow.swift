@@ -13,8 +13,9 @@ enum JumpWindowItem: Hashable {
 }
 
 /// The window for jumping to the next or previous step of a chosen kind.
-struct JumpWindow: ListWindow {
+struct JumpWindow: NumberedListWindow {
   var selectedItemIndex: Int = 0
+  var typedNumber: Int = 0
   let showsSelectedReplica: Bool = true
   let showsCurrentStep: Bool = true
 
@@ -32,6 +33,7 @@ struct JumpWindow: ListWindow {
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let count = items(in: context.scene).count
     selectedItemIndex = min(selectedItemIndex, count - 1)
+    if selectByNumber(key, among: context.scene.lesson?.stopCount ?? 0, &context) { return true }
     switch key {
     case .enter, .right: chooseSelectedItem(&context)
     case .left: jump(isBackwards: true, &context)
