@@ -1,6 +1,7 @@
 internal import Cells
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 extension Model {
@@ -23,6 +24,7 @@ extension Model {
   private mutating func handleOutsidePrompt(_ key: Key) throws(InputRefusal) -> UpdateEffect {
     if continuesLessonRestart(key) { return .none }
     let hadNotice: Bool = notice != nil
+    if keys.action(for: key, on: tab) != .quit { teachingAids.hasAskedToQuit = false }
     (notice, playback.skippedEventCount) = (nil, 0)
     if tabTakesKeys, try beginAnswer(with: key) { return .none }
     if try typeIntoFilter(key) { return .none }
@@ -48,6 +50,12 @@ extension Model {
     // While a window is open, the quit key closes only the window.
     if action == .quit, !tabTakesKeys {
       returnToTab()
+      return .none
+    }
+    // One stray key must not end a lecture in front of the class.
+    if action == .quit, parts.lecturePath != nil, !teachingAids.hasAskedToQuit {
+      teachingAids.hasAskedToQuit = true
+      notice = Notice("press \(keys.name(of: .quit)) again to end the lecture", .lasting)
       return .none
     }
     let keepsOutcome = !presentation.isOutcomeOpen || OpenOutcome.staysOpen(for: action)

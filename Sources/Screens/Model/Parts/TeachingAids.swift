@@ -11,6 +11,8 @@ package struct TeachingAids: Sendable {
   package internal(set) var writtenNotes: [NoteIdentity] = []
   /// Whether the lesson is being exported as a part of a lecture.
   var isExportedPart: Bool = false
+  /// Whether the last key was the one that quits, which a lecture needs twice.
+  var hasAskedToQuit: Bool = false
   @CopyOnWrite var limitWarning: LimitWarning?
   /// The quiz in progress, if any.
   @CopyOnWrite var quizSession: QuizSession?
