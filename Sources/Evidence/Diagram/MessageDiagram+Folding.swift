@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 
 /// Leaves columns out of a diagram that is too wide.
 extension MessageDiagram {
@@ -22,6 +22,14 @@ extension MessageDiagram {
       arrangement.newIndices[$0.lowerBound]...arrangement.newIndices[$0.upperBound]
     }
     return diagram
+  }
+
+  /// Leaves out the last columns, as far as they are empty and for one of these kinds of message.
+  package mutating func removeEmptyColumns(for kinds: Set<Message.Kind>) {
+    let lastUsed: Int = placements.values.map(\.upperBound).max() ?? 0
+    while columns.count > lastUsed + 1, let kind = columns.last?.kind, kinds.contains(kind) {
+      columns.removeLast()
+    }
   }
 
   private func shownColumns(

@@ -51,6 +51,9 @@ package final class LogGrid: Sendable {
     forks = Set(allForks.prefix(1) + allForks.filter { $0 > discarded })
   }
 
+  /// The highest sequence number that any log holds, has discarded or has missed.
+  package var lastUsed: SequenceNumber { logs.map(\.lastExpected).max() ?? .zero }
+
   /// The highest watermark or, without watermarks, the first unused sequence number.
   package var end: SequenceNumber {
     logs.map { max($0.watermarks?.upperBound ?? $0.lastExpected.next, $0.lastExpected) }.max()

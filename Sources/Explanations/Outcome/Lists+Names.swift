@@ -1,5 +1,5 @@
 internal import Language
-internal import PBFT
+package import PBFT
 
 extension [Message.Kind] {
   var pluralNames: String {
@@ -40,5 +40,5 @@ extension [ReplicaID] {
 
 extension Message.Kind {
   /// Returns a phrase such as "3 COMMITs".
-  func counted(_ count: Int) -> String { "\(count) \(count == 1 ? rawValue : pluralName)" }
+  package func counted(_ count: Int) -> String { "\(count) \(count == 1 ? rawValue : pluralName)" }
 }

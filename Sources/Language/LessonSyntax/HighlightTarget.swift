@@ -57,6 +57,8 @@ package enum HighlightTarget: Hashable, Sendable {
     case members, faults, safety, time, cost, branches
     /// A picture of two quorums, which is drawn only when it is pointed at.
     case overlap
+    /// The lines that explain the symbols of the logs and of the diagram.
+    case legend
   }
 }
 

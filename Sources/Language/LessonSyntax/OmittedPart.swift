@@ -11,9 +11,9 @@ package enum OmittedPart: Hashable, Sendable {
   case roles
   /// The links and messages between replicas.
   case replicaLinks
-  /// Phases, views, timers, and the rows around the picture.
+  /// Phases, views and timers.
   case details
-  /// The numbers of votes needed and faults tolerated, on the cards and in the status rows.
+  /// The numbers of votes needed and faults tolerated, beside the logs and in the status rows.
   case neededVotes
 
   fileprivate static let withKeyword: [OmittedPart] = [

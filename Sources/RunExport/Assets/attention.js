@@ -11,10 +11,10 @@ function showEverything() {
   byId("everything").hidden = true;
 }
 
-/** The box around the highlighted items, each with the picture, table or card that it is in. */
+/** The box around the highlighted items, each with the picture or table that it is in. */
 function pointedBounds() {
   const boxes = [...stage.querySelectorAll(".pointed")].map((node) => {
-    const whole = node.closest("#panel:has(.network), table, .diagram, .card") ?? node;
+    const whole = node.closest("#panel:has(.network), table, .diagram") ?? node;
     return whole.getBoundingClientRect();
   });
   return {
@@ -40,10 +40,6 @@ function bringIntoView() {
     stage.classList.add(layout);
     byId("everything").hidden = false;
   }
-  // As a last resort, the cards stand for the logs.
-  if (!pointedItemsFit())
-    for (const node of stage.querySelectorAll(".cluster:has(.card .pointed) .logs .pointed"))
-      node.classList.remove("pointed");
   stage.scrollTop += pointedBounds().bottom + 2 - stage.getBoundingClientRect().bottom;
 }
 

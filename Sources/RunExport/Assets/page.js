@@ -1,13 +1,12 @@
 // Shows the frames that PageData.swift has computed. It knows nothing about any protocol.
 //
-// In the data, a text, style, line, card, gridRow, gridPiece or content is an index into the list of that name:
+// In the data, a text, style, line, gridRow, gridPiece or content is an index into the list of that name:
 //   line     [[string, style], ...]; a style is a string of CSS classes
-//   card     [title line, is crashed, status lines, sequence lines, log lines]
 //   content  [name text, [[field text, value text, meaning text], ...]]
 //   part     {branch, clusters: [{id: message}]}; a new part begins where a lesson goes back
 //   message  [sender text, recipient text, [[step, content, verdict text], ...]]
 //   frame    [part, step, milliseconds, stop, event text, awaited text, note text, [state of each cluster], network]
-//   state    [diagram, heading line, cards, client lines, violation text, highlighted messages, gridRows, legend line]
+//   state    [diagram, heading line, client lines, violation text, highlighted messages, gridRows, legend line or null]
 //   gridRow  [gridPiece, ...]: one row of the log grid; a piece has a line for each of a few cells
 //   network  [[[is client, lines], ...], [[node, node], ...], [[from, to, line, sent, due], ...], caption lines, is alone]
 //   stop     a lesson's {text, question, revealsAnswer, task}, or an answer's {text, isInAnswer, beginsQuestion}
@@ -95,13 +94,13 @@ function makeView(part, index) {
 }
 
 function showCluster(view) {
-  const [diagram, heading, cards, clients, violation, , logs, legend] =
+  const [diagram, heading, clients, violation, , logs, legend] =
     frames[position].states[view.index];
   view.root.querySelector(".logs table").replaceChildren(...logs.map(gridRow));
-  view.root.querySelector(".logs p").replaceChildren(...spans(legend));
+  view.root.querySelector(".logs p").replaceChildren(...(legend === null ? [] : spans(legend)));
+  view.root.classList.toggle("without-legend", legend === null);
   view.root.querySelector(".heading").replaceChildren(...spans(heading));
   view.root.querySelector(".violation").textContent = text(violation);
-  view.root.querySelector(".cards").replaceChildren(...cards.map(card));
   view.root.querySelector(".clients").replaceChildren(...rows(clients));
   // An item is highlighted in one place only.
   if (hasPanel())
@@ -115,18 +114,6 @@ function gridRow(index, row) {
   const cell = (line, column) => element(row && column ? "td" : "th", "", ...spans(line));
   const lines = data.gridRows[index].flatMap((piece) => data.gridPieces[piece]);
   return element("tr", "", ...lines.map(cell));
-}
-
-function card(index) {
-  const [title, isCrashed, status, sequences, log] = data.cards[index];
-  return element(
-    "div",
-    isCrashed ? "card crashed" : "card",
-    element("h3", "", ...spans(title)),
-    element("div", "status", ...rows(status)),
-    element("div", "sequences", ...rows(sequences)),
-    element("div", "log", ...rows(log)),
-  );
 }
 
 // Diagrams
@@ -167,7 +154,7 @@ function showDiagram(view, diagram) {
 
 /** Draws the present diagram as it is at a step and time. */
 function drawArrows(view, { step, time }) {
-  const pointed = hasPanel() ? [] : frames[position].states[view.index][5];
+  const pointed = hasPanel() ? [] : frames[position].states[view.index][4];
   for (const group of view.root.querySelectorAll("[data-steps]")) {
     const [first, end = Infinity] = numbers(group.dataset.steps);
     const isShown = first <= step && step < end;

@@ -10,12 +10,11 @@ internal import Simulation
 
 /// The precomputed data that the web page's script displays.
 ///
-/// Texts, styled lines and replica summaries are often repeated, so each distinct value is stored
+/// Texts, styled lines and rows of the logs are often repeated, so each distinct value is stored
 /// once in a pool. The comment at the top of `page.js` describes the JSON.
 struct PageData {
   private var texts: InterningTable<String> = InterningTable()
   private var lines: InterningTable<[Span]> = InterningTable()
-  private var replicaSummaries: InterningTable<ClusterSummary.ReplicaSummary> = InterningTable()
   private var styles: InterningTable<Style> = InterningTable()
   private var gridRows: InterningTable<[[Span]]> = InterningTable()
   private var gridPieces: InterningTable<[[Span]]> = InterningTable()
@@ -51,7 +50,7 @@ struct PageData {
 
   var json: JSON {
     .object([
-      ("texts", texts.json), ("lines", lines.json), ("cards", replicaSummaries.json),
+      ("texts", texts.json), ("lines", lines.json),
       ("contents", namedMessages.json), ("parts", .array(stepRanges)), ("stops", .array(stops)),
       ("styles", styles.json), ("gridRows", gridRows.json), ("gridPieces", gridPieces.json),
       ("runs", .array(runs)), ("frames", .array(frames)), ("tables", .object(tablesByStop)),
@@ -96,10 +95,10 @@ struct PageData {
             ?? (frame.isInAnswer ? cluster.wholeDiagramIndex(for: summary) : nil)
             ?? cluster.shownDiagramIndex(at: step, for: summary) ?? 0),
         internLine(summary.heading),
-        .array(summary.replicaSummaries.map { internReplicaSummary($0) }),
         .array(summary.clientLines.map { internLine($0) }),
         internText(summary.violationText), .array((pointed?.messageIDs ?? []).map(JSON.number)),
-        .array(summary.logGridRows.map { internGridRow($0) }), internLine(summary.logLegend),
+        .array(summary.logGridRows.map { internGridRow($0) }),
+        summary.logLegend.map { internLine($0) } ?? .null,
       ])
     }
     frames.append(
@@ -181,16 +180,6 @@ struct PageData {
     }
     let name: JSON = internText(namedMessage.name)
     return namedMessages.add(namedMessage, as: .array([name, .array(fields)]))
-  }
-
-  private mutating func internReplicaSummary(_ card: ClusterSummary.ReplicaSummary) -> JSON {
-    if let existing = replicaSummaries[card] { return existing }
-    let encodedSections: [JSON] = [card.statusLines, card.sequenceProgressLines, card.logLines].map
-    {
-      .array($0.map { internLine($0) })
-    }
-    let title: JSON = internLine([card.title])
-    return replicaSummaries.add(card, as: .array([title, .bool(card.isCrashed)] + encodedSections))
   }
 
   /// Stores a row in pieces, because a step changes few of its cells.

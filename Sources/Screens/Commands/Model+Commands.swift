@@ -112,8 +112,8 @@ extension Model {
       return .none
     case .log(let replica):
       select(replica)
-      (cursor.tab, display.isZoomed) = (.cluster, false)
-      return try perform(.togglePaneZoom)
+      // The events are at the end.
+      window = StateWindow(scrollOffset: .max)
     case .theme(let name):
       (preferences.theme, preferences.themeFollowsTerminal) = (
         Themes.named(name) ?? preferences.theme, false

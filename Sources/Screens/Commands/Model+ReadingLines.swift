@@ -39,7 +39,7 @@ extension Model {
   }
 
   /// Reads `stop 2` in a lesson, where the number is a stop's, and not that of a replica to crash.
-  private func stopNumber(in line: String) -> Int? {
+  func stopNumber(in line: String) -> Int? {
     let words = line.lowercasedWords
     guard lesson?.isTaught == true, words.count == 2, words[0] == "stop" else { return nil }
     return Int(words[1])

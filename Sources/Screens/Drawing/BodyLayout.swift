@@ -22,8 +22,11 @@ struct BodyLayout {
   let tabContent: Region
   /// The picture of two quorums that a lesson points at, in the bottom rows of `tabArea`.
   let overlap: Region
+  /// The rows below `tabArea` for ``PointedWords``.
+  let pointedWords: Region
 
-  init(_ scene: Scene) {
+  /// `extraTextRows` are those that a notice needs beyond the usual text; see ``TextArea``.
+  init(_ scene: Scene, extraTextRows: Int = 0) {
     let region: Region = scene.bodyRegion
     var remainingRegion: Region = region
     func takeBottomRows(_ rows: Int) -> Region {
@@ -33,13 +36,15 @@ struct BodyLayout {
     }
     let isTall: Bool = region.rows >= 25
     let isCramped: Bool = region.rows < 19 || scene.display.isBigMode || scene.display.isZoomed
-    panel = takeBottomRows(scene.panelRowCount)
+    let isNoticeAbove: Bool = scene.mainText == .instruction
+    panel = takeBottomRows(scene.panelRowCount + (isNoticeAbove ? 0 : extraTextRows))
     nextEvent = takeBottomRows(scene.showsNextEvent ? 1 : 0)
-    commentary = takeBottomRows(scene.commentaryRowCount)
+    commentary = takeBottomRows(scene.commentaryRowCount + (isNoticeAbove ? extraTextRows : 0))
     watchExpressions = takeBottomRows(
       min(scene.history.watchExpressions.count, isCramped ? 1 : isTall ? .max : 2))
+    pointedWords = takeBottomRows(scene.pointedLines(width: region.columns - 2).count)
     tabArea = remainingRegion
-    overlap = takeBottomRows(scene.pointedOverlap?.lines(width: region.columns - 2).count ?? 0)
+    overlap = takeBottomRows(scene.overlapRowCount(in: remainingRegion))
     let listRows: Int = region.rows >= 39 ? 3 : isTall ? 2 : 1
     inFlightList = takeBottomRows(scene.showsInFlightList ? listRows : 0)
     tabContent = remainingRegion
@@ -47,21 +52,30 @@ struct BodyLayout {
 }
 
 extension Scene {
-  /// The body of the screen at its current size, or at the minimum size if that is not known yet.
-  var bodyRegion: Region {
-    ScreenLayout(display.size.isEmpty ? minimumScreenSize : display.size).body
-  }
+  var bodyRegion: Region { ScreenLayout(self).body }
 
   /// The rows of the text below the picture, unless it needs more.
-  var usualTextRows: Int { bodyRegion.rows < 15 || display.isZoomed ? 2 : 3 }
+  ///
+  /// A stop keeps the four rows of a question if it can, so that its picture does not move.
+  var usualTextRows: Int {
+    if followsScript, bodyRegion.rows > 20 { return BodyLayout.maxProseRows }
+    return bodyRegion.rows < 15 || display.isZoomed ? 2 : 3
+  }
 
   /// The rows for the events and notices above a task, a question or the tour.
   var rowsAboveInstruction: Int { bodyRegion.rows < 15 ? 1 : 2 }
 
-  fileprivate var panelRowCount: Int {
+  var panelRowCount: Int {
     guard let openOutcome else { return mainText == .events ? 0 : lessonPanel?.rowCount ?? 0 }
     let caption: OutcomeCaption = OutcomeCaption(scene: self, outcome: openOutcome.shown)
     return max(caption.rowCount(columns: bodyRegion.columns), usualTextRows)
+  }
+
+  /// Below the logs alone, two quorums get blank rows that keep them apart from the caption.
+  fileprivate func overlapRowCount(in area: Region) -> Int {
+    guard let rows = pointedOverlap?.lines(width: area.columns - 2).count else { return 0 }
+    guard tab == .cluster, !pointedItems.includesArrow else { return rows }
+    return rows + min(max(area.rows - rows - totalReplicaCount - 3, 0) / 2, 3)
   }
 
   /// The next event could give away the answer to a question.
@@ -86,17 +100,16 @@ extension Scene {
   /// Whether the tab needs one of the events' rows, for its own sentences or the legend of its logs.
   private var needsTextRow: Bool {
     let lacksRowForLegend: Bool = bodyRegion.rows - usualTextRows == totalReplicaCount + 1
-    return tab == .viewChange || tab == .quorums || tab == .cluster && lacksRowForLegend
+    return tab == .viewChange || tab == .quorums
+      || tab == .cluster && lacksRowForLegend && !display.isBigMode
   }
 
   fileprivate var showsInFlightList: Bool {
     guard !omitsDetails else { return false }
     let isListOpen: Bool = cursor.focus == .messages || cursor.hasOpenedMessageList && !isInLesson
-    // The Network tab and the zoomed Cluster tab draw the selected message themselves.
-    let drawsSelectedMessage: Bool = tab == .network || tab == .cluster && display.isZoomed
-    if isListOpen, !drawsSelectedMessage { return true }
+    // The Network tab draws the selected or highlighted message itself.
+    if tab != .network, isListOpen || !pointedItems.messageIDs.isEmpty { return true }
     guard !display.isBigMode, !display.isZoomed else { return false }
-    let pointsAtMessage: Bool = tab != .network && !pointedItems.messageIDs.isEmpty
-    return display.showsDetails || tab == .ladder || pointsAtMessage
+    return display.showsDetails || tab == .ladder && !followsScript
   }
 }

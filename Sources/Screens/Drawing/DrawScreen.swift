@@ -1,4 +1,5 @@
 package import Cells
+internal import Language
 
 /// Draws the whole screen for a model.
 ///
@@ -19,50 +20,63 @@ package func draw(_ model: Model, _ size: Size) -> CellBuffer {
 
 /// The parts of the screen, in the order in which they are drawn; none if the screen is too small.
 package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
-  let model: Model = model.resized(to: size)
-  guard model.display.meetsMinimumSize else { return [] }
+  let resized: Model = model.resized(to: size)
+  guard resized.display.meetsMinimumSize else { return [] }
+  let model: Model = resized.withPointedWords
   let selection: SelectedItem = model.selection
   let scene: Scene = Scene(model, highlightsSelectedReplica: selection == .replica(model.replica))
   // On the Compare tab, `displayedScene` may be the simulation of another protocol. The lesson text
   // and the timeline always use `scene`, the main simulation.
   let compareTab: CompareTab? = model.tabs[model.tab] as? CompareTab
   let displayedScene: Scene = compareTab?.sceneForExpandedProtocol(in: scene) ?? scene
-  let (screen, body): (ScreenLayout, BodyLayout) = (ScreenLayout(size), BodyLayout(scene))
+  let screen: ScreenLayout = ScreenLayout(scene)
   let footer = FooterDrawing(
     scene: scene, selection: selection, offeredActions: model.offeredActions,
     model: model)
   let commentary = CommentaryDrawing(
     scene: displayedScene, notice: model.notice, progressNotice: model.workQueue.progress,
     spaceJob: model.spaceJob)
-  let textArea: TextArea = TextArea(scene, commentary, body)
-  var parts: [ScreenPart] = []
-  if scene.omitsDetails {
-    parts.append(HeaderDrawing(scene: scene).lessonTitlePart(screen.header))
-  } else {
-    let header: HeaderDrawing = HeaderDrawing(
-      scene: displayedScene, protocolsWithViolations: compareTab?.protocolsWithViolations ?? [])
-    parts.append(header.screenPart(screen.header))
-    parts.append(TabBarDrawing(scene: scene).screenPart(screen.tabBar, named: "pages"))
-    if !textArea.coversTimeline {
-      parts.append(TimelineRowDrawing(scene: scene).screenPart(screen.timeline, named: "timeline"))
-    }
+  let textArea: TextArea = TextArea(scene, commentary, timeline: screen.timeline)
+  let body: BodyLayout = textArea.body
+  let header: HeaderDrawing = HeaderDrawing(
+    scene: displayedScene, protocolsWithViolations: compareTab?.protocolsWithViolations ?? [])
+  let title: StopTitleDrawing = StopTitleDrawing(scene: scene, header: header)
+  var parts: [ScreenPart] = [
+    scene.followsScript ? title.headerPart(screen.header) : header.screenPart(screen.header),
+    TabBarDrawing(scene: scene).screenPart(screen.tabBar, named: "pages"),
+    footer.screenPart(screen.footer, named: "footer"),
+  ]
+  let wantsTimeline: Bool = !scene.followsScript || scene.pointedItems.includes(.cluster(.branches))
+  if wantsTimeline, !screen.timeline.isEmpty, !textArea.coversTimeline {
+    parts.append(TimelineRowDrawing(scene: scene).screenPart(screen.timeline, named: "timeline"))
   }
-  parts.append(footer.screenPart(screen.footer, named: "footer"))
-  parts +=
-    OutcomeQuorums(scene, in: body.tabContent)?.partsIfShown(body)
-    ?? model.tabs[model.tab].parts(displayedScene, body)
+  if scene.showsTitle {
+    parts.append(title.openingPart(body.tabArea))
+  } else {
+    parts +=
+      OutcomeQuorums(scene, in: body.tabContent)?.partsIfShown(body)
+      ?? model.tabs[model.tab].parts(displayedScene, body)
+  }
   parts += auxiliaryParts(scene, body) + textArea.parts
   if model.isTabCovered { parts.append(overlayPart(model, scene, in: body.tabArea)) }
   return parts
 }
 
-/// Returns the quorums that a lesson points at, and the watched values.
+/// Returns the quorums and the words for what a lesson points at, and the watched values.
 private func auxiliaryParts(_ scene: Scene, _ body: BodyLayout) -> [ScreenPart] {
   [
     ScreenPart("overlap", body.overlap) {
       $0.fill(body.overlap)
       let region: Region = body.overlap.inset(horizontally: 1)
-      scene.putLines(&$0, scene.pointedOverlap?.lines(width: region.columns) ?? [], in: region)
+      let pictures: [[[Span]]] = [true, false].compactMap {
+        scene.pointedOverlap?.lines(width: region.columns, hasConclusion: $0)
+      }
+      scene.putLines(
+        &$0, pictures.first { $0.count <= region.rows } ?? pictures.last ?? [], in: region)
+    },
+    ScreenPart("pointed", body.pointedWords) {
+      let region: Region = body.pointedWords.inset(horizontally: 1)
+      scene.putLines(&$0, scene.pointedLines(width: region.columns), in: region)
     },
     ScreenPart("watched", body.watchExpressions) {
       WatchDrawing(scene: scene).drawWatchExpressions(&$0, body.watchExpressions)

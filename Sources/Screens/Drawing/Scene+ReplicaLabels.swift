@@ -8,7 +8,7 @@ internal import Simulation
 /// Builds the labels that the tabs use for a replica's name, role and faults.
 extension Scene {
   func isSelected(_ id: ReplicaID) -> Bool {
-    replica == id && highlightsSelectedReplica && !omitsDetails
+    replica == id && highlightsSelectedReplica && !followsScript
   }
 
   /// Returns a client's name and a space, in reverse video if the client is selected.
@@ -73,7 +73,8 @@ extension Scene {
   func nameLabel(_ id: ReplicaID, width: Int) -> Span {
     let title: Span = title(id, width: width)
     let tookPartInLastStep: Bool =
-      history.recentEvents.last?.contains { $0.kind.participant == .replica(id) } == true
+      !followsScript
+      && history.recentEvents.last?.contains { $0.kind.participant == .replica(id) } == true
     return Span(
       title.text,
       (isSelected(id) ? title.style.reverse : title.style).markedAsChanged(if: tookPartInLastStep))

@@ -52,6 +52,10 @@ final class Scene: SharedState {
   private(set) lazy var highlights: LessonHighlights =
     teachingAids.checkedHighlight.map { LessonHighlights([$0], in: world) } ?? pointedItems
 
+  /// Whether the screen has only a title, the picture and a caption; see `isFollowingScript`.
+  private(set) lazy var followsScript: Bool = isFollowingScript
+  private(set) lazy var shownParts: ShownParts = ShownParts(self, atStop: latestStopIndex)
+
   private(set) lazy var narration: Narration? = LessonDrawing(scene: self).narration
   private(set) lazy var mainText: MainText = currentMainText
   private(set) lazy var lessonPanel: LessonPanel? = narration.map { LessonPanel($0, in: self) }
@@ -117,6 +121,8 @@ final class Scene: SharedState {
     historyCache.diagnoses.removeAll()
     // A compared simulation has its own step numbers, so it cannot look up the lesson stop.
     lessonDisplay = state.currentLessonDisplay
+    followsScript = state.isFollowingScript
+    shownParts = ShownParts(self, atStop: state.latestStopIndex)
     if replica.index >= totalReplicaCount { cursor.replica = ReplicaID(0) }
   }
 

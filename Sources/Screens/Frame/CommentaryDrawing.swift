@@ -143,7 +143,8 @@ struct CommentaryDrawing: Drawing {
 
   /// The counter of an answer's stops, in the style of a lesson's.
   var stopLabel: [Span] {
-    guard let answer = scene.presentation.answer, answer.stops[answer.index].step == history.step
+    guard !scene.followsScript, let answer = scene.presentation.answer,
+      answer.stops[answer.index].step == history.step
     else { return [] }
     return [Span(answer.progressLabel + " ", .muted)]
   }

@@ -29,16 +29,28 @@ struct FooterDrawing: ClickableDrawing {
       placedHints.append((action, spans, hintRegion))
     }
     var endX: Int = region.endX + 1
-    for hint in closingHints(width: region.columns).reversed() {
+    for hint in (hintsOfStop + closingHints(width: region.columns)).reversed() {
       endX -= hint.spans.columns + 2
-      place(hint.action, hint.spans, at: endX)
+      place(hint.action, isQuiet ? [Span(hint.spans.text, .muted)] : hint.spans, at: endX)
     }
+    guard !isQuiet else { return placedHints }
     var x: Int = region.x + 1
     for hint in fittingHints(width: endX - 1 - region.x) {
       place(hint.action, hint.spans, at: x)
       x += hint.spans.columns + 2
     }
     return placedHints
+  }
+
+  /// Whether the row has only the keys that go on with the script, and the help.
+  private var isQuiet: Bool { scene.followsScript && !model.isTabCovered && !model.isWorking }
+
+  private var hintsOfStop: [FooterHint] {
+    guard isQuiet else { return [] }
+    let next: FooterHint? = model.spaceJob.map {
+      FooterHint(.continueOrPause, key: scene.keyLabel(.continueOrPause), $0.footerLabel(in: scene))
+    }
+    return [questionHint, next].compactMap(\.self)
   }
 
   /// Returns the most important hints that fit, from left to right.
@@ -60,6 +72,7 @@ struct FooterDrawing: ClickableDrawing {
       model.performs(.help, on: $0, scene)
     }
     let help: [FooterHint] = helpKey.map { [FooterHint(.help, key: $0.label, "help")] } ?? []
+    if isQuiet { return help }
     if !model.tabTakesKeys { return help + [FooterHint(.close, key: "Esc", "close")] }
     // Where q is search text or has another action, nothing else tells how to quit.
     let isQuitUnbound: Bool = scene.keys.binding(.quit)?.keys.first == .control("c")
@@ -143,7 +156,6 @@ struct FooterDrawing: ClickableDrawing {
     let hasPlace: Bool =
       binding.footerPriority != nil || offered?.hint != nil || FooterRanking.breaksNode(action)
     guard hasPlace || isForTask, let key = binding.keys.first,
-      !scene.omitsDetails || action == .continueOrPause,
       isSteady(action) || model.performs(action, on: key, scene),
       model.isWithinTaskLimits(action, offers: offeredActions)
     else { return nil }

@@ -49,13 +49,25 @@ struct HeaderDrawing: Drawing {
     }
   }
 
-  /// Returns a header with only the lesson's title.
-  func lessonTitlePart(_ region: Region) -> ScreenPart {
-    ScreenPart("header", region) { buffer in
-      buffer.fill(region, with: Cell(" ", Style(.header)))
-      let title: Span = Span(scene.lesson?.scenario.title?.onOneLine ?? "", Style(.header))
-      scene.putLines(&buffer, [[title]], in: region.inset(horizontally: 1))
+  /// Returns the items that a stop points at, and in any case a violation.
+  func itemsOfStop(isShort: Bool) -> [Span] {
+    let pointed: LessonHighlights = scene.pointedItems
+    let level: Int = isShort ? 3 : 1
+    var items: [Span] = []
+    if pointed.includes(.cluster(.members)) {
+      let labels: [String] = clusterSizeLabels
+      items.append(item(labels[isShort ? labels.count - 1 : 0], .members))
     }
+    if pointed.includes(.cluster(.time)) { items.append(timeLabel) }
+    if pointed.includes(.cluster(.faults)) { items.append(faultCount(abbreviationLevel: level)) }
+    if settings.rulesDisabledByUser.contains(where: { pointed.includes(.rule($0)) }) {
+      items += [disabledRulesWarning(abbreviationLevel: level)].compactMap(\.self)
+    }
+    let isViolated: Bool = world.gravestViolation != nil || !protocolsWithViolations.isEmpty
+    if isViolated || pointed.includes(.cluster(.safety)) {
+      items.append(safety(abbreviationLevel: level))
+    }
+    return items
   }
 
   /// Returns an item of the header, highlighted if the lesson points at `part`.
@@ -194,12 +206,17 @@ struct HeaderDrawing: Drawing {
   /// - Level 2 shortens the warning about too many faults.
   /// - Level 3 uses the shortest form of each warning.
   private func faultStatusSpans(abbreviationLevel: Int) -> [Span] {
-    let headerStyle = Style(.header)
+    let gap = Span(" ", Style(.header))
+    let warning = disabledRulesWarning(abbreviationLevel: abbreviationLevel)
+    return [faultCount(abbreviationLevel: abbreviationLevel), gap] + (warning.map { [$0] } ?? [])
+      + [gap, safety(abbreviationLevel: abbreviationLevel)]
+  }
+
+  private func faultCount(abbreviationLevel: Int) -> Span {
     let faultTolerance = world.guarantee
     let faultCountText =
       "\(faultTolerance.faultyReplicaCount)"
-      + (faultTolerance.faultsTolerated.map { scene.omits(.neededVotes) ? "/?" : "/\($0)" } ?? "")
-    var spans: [Span] = []
+      + (faultTolerance.faultsTolerated.map { scene.omits(.neededVotes) ? "" : "/\($0)" } ?? "")
     if faultTolerance.countsByzantineSeparately, faultTolerance.status == .noGuarantee {
       // This protocol tolerates no Byzantine replicas, so show their count separately from the
       // crashes.
@@ -223,8 +240,9 @@ struct HeaderDrawing: Drawing {
         " \(shortExcessFaultsText): no guarantee ",
         " no guarantee ",
       ]
-      spans.append(item(warningsByAbbreviationLevel[abbreviationLevel], .faults, .alert))
-    } else if faultTolerance.exceedsTolerance {
+      return item(warningsByAbbreviationLevel[abbreviationLevel], .faults, .alert)
+    }
+    if faultTolerance.exceedsTolerance {
       let riskText: String =
         switch faultTolerance.status {
         case .noProgress: "no progress"
@@ -234,32 +252,31 @@ struct HeaderDrawing: Drawing {
       let text: String =
         abbreviationLevel < 2
         ? " faulty \(faultCountText): \(riskText) " : " \(faultCountText) \(riskText) "
-      spans.append(item(text, .faults, .alert))
-    } else {
-      spans.append(item("faulty \(faultCountText)", .faults))
+      return item(text, .faults, .alert)
     }
-    spans.append(Span(scene.disabledRulesWarnings.isEmpty ? "  " : " ", headerStyle))
-    if !scene.disabledRulesWarnings.isEmpty {
-      let text =
-        abbreviationLevel < 3
-        ? scene.disabledRulesWarnings[0]
-        : scene.disabledRulesWarnings[scene.disabledRulesWarnings.count - 1]
-      let isHighlighted: Bool = settings.rulesDisabledByUser.contains {
-        scene.highlights.includes(.rule($0))
-      }
-      spans.append(item(text, .alert, isHighlighted: isHighlighted))
-      spans.append(Span(" ", headerStyle))
+    return item("faulty \(faultCountText)", .faults)
+  }
+
+  private func disabledRulesWarning(abbreviationLevel: Int) -> Span? {
+    let warnings = scene.disabledRulesWarnings
+    guard let text = abbreviationLevel < 3 ? warnings.first : warnings.last else { return nil }
+    let isHighlighted: Bool = settings.rulesDisabledByUser.contains {
+      scene.highlights.includes(.rule($0))
     }
+    return item(text, .alert, isHighlighted: isHighlighted)
+  }
+
+  private func safety(abbreviationLevel: Int) -> Span {
     if let violation = world.gravestViolation {
       let name = abbreviationLevel == 0 && !scene.hasAudience ? " \(violation.invariant.name)" : ""
-      spans.append(item(" VIOLATED\(name) ", .safety, .alert))
-    } else if !protocolsWithViolations.isEmpty {
-      let names = protocolsWithViolations.map(\.name).joined(separator: ", ")
-      spans.append(
-        Span(abbreviationLevel < 3 ? " VIOLATED in \(names) " : " VIOLATED ", Style(.alert)))
-    } else {
-      spans.append(item("safe \(text(glyphs.done))", .safety))
+      // A stop has had no "safe" in this place, which would say what is violated.
+      let subject = scene.followsScript && abbreviationLevel < 3 ? " SAFETY" : ""
+      return item("\(subject) VIOLATED\(name) ", .safety, .alert)
     }
-    return spans
+    guard !protocolsWithViolations.isEmpty else {
+      return item("safe \(text(glyphs.done))", .safety)
+    }
+    let names = protocolsWithViolations.map(\.name).joined(separator: ", ")
+    return Span(abbreviationLevel < 3 ? " VIOLATED in \(names) " : " VIOLATED ", Style(.alert))
   }
 }

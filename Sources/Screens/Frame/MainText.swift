@@ -16,6 +16,7 @@ extension Scene {
     if let quizSession = teachingAids.quizSession {
       return quizSession.activeQuiz.isRevealed ? .instruction : .stop
     }
+    if followsScript, isAtLatestStop || presentation.answer != nil { return .stop }
     if narration.isTour || lesson?.assignmentProgress != nil { return .instruction }
     if isAtLatestStop || omitsDetails { return .stop }
     return hasOpenQuestion ? .instruction : .events

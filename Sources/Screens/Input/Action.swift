@@ -94,7 +94,7 @@ package enum Action: Hashable, Sendable {
   /// An action that one particular tab defines and handles.
   indirect case tabSpecific(AnyTabAction)
   // Appearance
-  /// Toggles between showing only the selected pane and showing all panes.
+  /// Zooms in on the tab or out again; on the Cluster tab, acts as `showReplicaState`.
   case togglePaneZoom
   /// Switches to big mode (the enlarged layout for projectors), or back to the normal layout.
   case enterBigMode, leaveBigMode

@@ -82,7 +82,7 @@ package enum KeyTable {
       in: .replica, footerPriority: 3),
     KeyBinding(
       "k", .showReplicaState, "state",
-      "show the replica's copies of the state, last replies, pending requests and disk",
+      "show the replica's copies of the state, last replies, timers, log, disk and recent events",
       "for a client, show its view and requests", in: .replica,
       footerPriority: 12),
   ]
@@ -144,7 +144,8 @@ package enum KeyTable {
       KeyBinding(
         [.backTab], "S-Tab", .previousPane, "pane", "select the previous pane", in: .display),
       KeyBinding(
-        "z", .togglePaneZoom, "zoom", "zoom in on the selected pane", "Esc to go back",
+        "z", .togglePaneZoom, "zoom",
+        "zoom in on the tab; on the Cluster tab, show the state window", "Esc to go back",
         in: .display,
         footerPriority: 16
       ),
@@ -157,7 +158,7 @@ package enum KeyTable {
         in: .display, footerPriority: 23),
       KeyBinding(
         ";", .toggleStatusCollapsing, "STATUS",
-        "collapse or expand STATUS messages and their answers on the Cluster and Ladder tabs, and repeated events",
+        "collapse or expand STATUS messages and their answers on the Ladder tab and in the state window",
         in: .display),
       KeyBinding(
         "#", .toggleSimulationDetails, "details",

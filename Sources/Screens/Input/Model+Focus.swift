@@ -11,10 +11,14 @@ extension Model {
     tabs[tab].clearSelection()
   }
 
-  /// Whether the current tab draws the clients, so that one can be selected.
-  var showsClients: Bool {
-    tab == .network || tab == .cluster && !display.isZoomed && !display.isBigMode
+  /// Selects the replica that the user has named or clicked, and shows its facts on the Cluster tab.
+  mutating func inspectReplica(_ id: ReplicaID) {
+    showReplica(id)
+    cursor.showsReplicaFacts = tab == .cluster
   }
+
+  /// Whether the current tab draws the clients, so that one can be selected.
+  var showsClients: Bool { tab == .network || tab == .cluster }
 
   mutating func selectClient(_ id: ClientID) {
     selectReplica(replica)
@@ -27,8 +31,11 @@ extension Model {
       throw InputRefusal("there is no R\(replicaIndex); the replicas are R0 to R\(lastIndex)")
     }
     let wasAlreadySelected: Bool = selection == .replica(ReplicaID(replicaIndex))
-    showReplica(ReplicaID(replicaIndex))
-    if wasAlreadySelected { throw InputRefusal("\(replica) is already selected") }
+    let showedFacts: Bool = cursor.showsReplicaFacts
+    inspectReplica(ReplicaID(replicaIndex))
+    if wasAlreadySelected, showedFacts == cursor.showsReplicaFacts {
+      throw InputRefusal("\(replica) is already selected")
+    }
   }
 
   /// Selects a replica.
@@ -59,7 +66,7 @@ extension Model {
     } else if newIndex == totalReplicaCount {
       cursor.select(messageID: cursor.selectedMessageID)
     } else {
-      showReplica(ReplicaID(newIndex))
+      inspectReplica(ReplicaID(newIndex))
     }
   }
 

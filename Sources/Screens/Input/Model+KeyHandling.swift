@@ -123,8 +123,8 @@ extension Model {
       display.collapsesStatusMessages.toggle()
       notice = Notice(
         display.collapsesStatusMessages
-          ? "STATUS messages, their answers and repeated events are collapsed"
-          : "STATUS messages, their answers and repeated events are expanded")
+          ? "STATUS messages and their answers are collapsed"
+          : "STATUS messages and their answers are expanded")
     case .addNote:
       // Pause, so that the step being annotated stays current while the note is typed.
       isRunning = false
@@ -162,6 +162,7 @@ extension Model {
     case .undo: return try undo()
     case .listFaults: try listFaults()
     case .startOver: return startOver()
+    case .togglePaneZoom where tab == .cluster: return try perform(.showReplicaState)
     case .togglePaneZoom: try toggleZoom()
     case .enterBigMode: try setBigMode(true)
     case .leaveBigMode: try setBigMode(false)
@@ -203,7 +204,7 @@ extension Model {
 
   /// Handles the Escape key, and returns false if it has changed nothing.
   ///
-  /// It dismisses the first of these that is active: a window, an answer, a quiz, the zoom, the introductory
+  /// It dismisses the first of these that is active: a window, an answer, a quiz, a hint, the zoom, the introductory
   /// tour, a search or a selection. If none is active, it returns to the Cluster tab.
   private mutating func handleEscape() -> Bool {
     if presentation.isOutcomeOpen {
@@ -218,6 +219,8 @@ extension Model {
       teachingAids.quizSession = nil
       notice = Notice(
         "\(quizSession.correctCount) of \(quizSession.answeredCount) answers were correct")
+    } else if hintInPanel != nil, !isFollowingScript {
+      lesson?.showsHint = false
     } else if display.isZoomed {
       zoomOut()
     } else if teachingAids.tour != nil {

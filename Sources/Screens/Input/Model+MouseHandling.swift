@@ -25,7 +25,7 @@ extension Model {
     notice = nil
     lesson?.restartConfirmation = nil
     switch target(at: position) {
-    case .replica(let id): try selectOrOpenMenu { $0.selectReplica(id) }
+    case .replica(let id): try selectOrOpenMenu { $0.inspectReplica(id) }
     case .client(let id): try selectOrOpenMenu { $0.selectClient(id) }
     case .message(let id): try selectOrOpenMenu { $0.cursor.select(messageID: id) }
     case .selectableItem(let action):
@@ -61,9 +61,6 @@ extension Model {
     case .client(let id): selectClient(id)
     case .message(let id): cursor.select(messageID: id)
     case .selectableItem(let action): _ = try perform(action)
-    case .action(.tabSpecific(let tabAction)):
-      guard case .clickLogLine(let id, _)? = tabAction.action as? ClusterAction else { return }
-      selectReplica(id)
     case .action, .timelineStep, .window, nil: return
     }
     _ = try performClosingWindow(.actionsMenu)
@@ -90,7 +87,7 @@ extension Model {
     }
     guard display.meetsMinimumSize else { return }
     if openOutcome != nil { leaveAnswer() }
-    if ScreenLayout(display.size).timeline.contains(position) {
+    if ScreenLayout(Scene(self)).timeline.contains(position) {
       return try moveOnTimelineBar(by: distance)
     }
     guard BodyLayout(Scene(self)).tabArea.contains(position) else { return }

@@ -7,6 +7,7 @@ extension Model {
   var spaceJob: SpaceJob? {
     if let move = stopMove(for: .space) { return .move(move) }
     if isRunning { return .pause }
+    if isSolvingExercise, isFollowingScript { return .beginExercise }
     guard isIdle else { return .run }
     guard lesson?.taskStopIndex != nil || limitedAssignment != nil else { return .requestAndRun }
     return world.nextEvent == nil ? nil : .run
@@ -21,6 +22,7 @@ extension Model {
   mutating func performSpaceJob() throws(InputRefusal) -> UpdateEffect {
     switch spaceJob {
     case .move(let stopMove): return try move(stopMove)
+    case .beginExercise: presentation.leaveScript()
     case .run, .pause:
       leaveAnswer()
       isRunning.toggle()

@@ -11,6 +11,8 @@ struct Narration {
   /// The longest text of the lesson or tour, which decides the usual height of the panel.
   let longestText: String
   var isTour: Bool = false
+  /// Whether the text is that of an answer's round, whose keys turn no pages.
+  var isRound: Bool = false
 }
 
 /// Draws the text panel of a lesson, a question, a task or the tour.
@@ -28,22 +30,34 @@ struct LessonDrawing: Drawing {
   }
 
   private var answerNarration: Narration? {
-    guard let text = scene.narrationOfAnswer, let answer = scene.presentation.answer else {
-      return nil
+    guard let answer = scene.presentation.answer else { return nil }
+    let label: String = scene.followsScript ? "" : answer.progressLabel
+    if let text = scene.narrationOfAnswer {
+      return Narration(text: text.onOneLine, progressLabel: label, longestText: text)
     }
-    return Narration(text: text.onOneLine, progressLabel: answer.progressLabel, longestText: text)
+    guard scene.followsScript, !answer.isAtEnd else { return nil }
+    return Narration(
+      text: caption(of: answer.stops[answer.index]), progressLabel: label, longestText: "",
+      isRound: true)
+  }
+
+  /// Returns the fullest sentence about a round that leaves the picture its size.
+  private func caption(of round: ShownRound) -> String {
+    let width: Int = LessonPanel.textWidth(columns: scene.bodyRegion.columns)
+    return round.sentences.first { [Span($0)].wrapped(width: width).count <= scene.usualTextRows }
+      ?? round.sentences.last ?? ""
   }
 
   private var lessonNarration: Narration? {
-    guard let lesson = scene.lesson, lesson.isTaught, scene.presentation.answer == nil,
-      scene.currentLessonAnswer == nil,
-      lesson.hasText || lesson.hasAnswers || lesson.reachedStops.isEmpty
-        || lesson.assignmentProgress != nil
-        || scene.activeQuiz != nil
-    else { return nil }
-    // An answer counts its own rounds, and a second counter would seem to jump.
+    guard let lesson = scene.lesson, scene.isNarratingLesson else { return nil }
+    // An exercise's goals take the place of its task.
+    if scene.isInGradedExercise, !scene.followsScript {
+      return Narration(text: "", progressLabel: "", longestText: "")
+    }
+    // The title of a stop has the counter. An answer counts its own rounds, and a second counter
+    // would seem to jump.
     func counter(_ number: Int) -> String {
-      lesson.hasAnswers ? "" : "\(number)/\(lesson.stopCount)"
+      scene.followsScript || lesson.hasAnswers ? "" : "\(number)/\(lesson.stopCount)"
     }
     guard let stop = scene.latestStopIndex else {
       let title: String =
@@ -90,32 +104,30 @@ struct LessonDrawing: Drawing {
   }
 
   /// Returns the lines that show the current question or assignment, if there is one.
-  ///
-  /// An assignment is set more tightly if it would need more than `rows`.
-  func questionOrAssignmentLines(width: Int, rows: Int = .max) -> [[Span]] {
+  func questionOrAssignmentLines(width: Int) -> [[Span]] {
     if let activeQuiz = scene.activeQuiz {
       return questionLines(activeQuiz, width: width)
         + [Span(textAfterAnswer ?? "", Style(.lesson))].wrapped(width: width)
     }
-    return scene.lesson?.assignmentProgress.map {
-      assignmentLines($0.attempt, width: width, rows: rows)
-    } ?? []
+    return scene.lesson?.assignmentProgress.map { assignmentLines($0.attempt, width: width) } ?? []
   }
 
-  /// Draws the current page; of one that is too long for `region`, the end.
+  /// Draws the current page.
   func drawPanel(_ buffer: inout CellBuffer, _ region: Region, isBold: Bool) {
     guard let panel = scene.lessonPanel, region.rows > 0 else { return }
     buffer.drawVerticalLine(
-      at: region.origin, length: region.rows, glyph: glyphs.marginBar, style: Style(.lesson))
+      at: region.origin, length: min(region.rows, panel.lines.count), glyph: glyphs.marginBar,
+      style: Style(.lesson))
     if panel.indent > LessonPanel.marginWidth {
       let position: Position = region.origin.moved(right: LessonPanel.marginWidth)
       buffer.put(scene.narration?.progressLabel ?? "", at: position, style: .muted)
     }
     let textRegion: Region = region.inset(left: panel.indent, right: 1)
-    scene.putLines(&buffer, panel.lines.suffix(region.rows), in: textRegion)
+    scene.putLines(&buffer, panel.lines, in: textRegion)
     if !isBold { buffer.restyle(textRegion) { $0.role == .lesson ? .plain : $0 } }
     if panel.hasNextPage {
-      buffer[region.endX - 1, region.endY - 1] = Cell(glyphs.arrowDown, Style(.key))
+      buffer[region.endX - 1, region.y + min(region.rows, panel.lines.count) - 1] = Cell(
+        glyphs.arrowDown, Style(.key))
     }
   }
 

@@ -29,6 +29,7 @@ package struct Lesson: Sendable {
   /// the lesson starts from the beginning.
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
+    outline = Lazy { LessonOutline(scenario) }
     narrations = scenario.narrations(for: .screen)
     hasAnswers = scenario.statements.contains(where: \.isAnswer)
     hasText = narrations.contains { !$0.isEmpty }
@@ -95,6 +96,7 @@ package struct Lesson: Sendable {
   /// The index of the lesson stop that sets the graded task; nil if the lesson is not an exercise.
   let taskStopIndex: Int?
   let displaySettingsByStop: [LessonDisplaySettings]
+  let outline: Lazy<LessonOutline>
   /// The warnings about the lines played so far.
   package internal(set) var warnings: [LineWarning] = []
   /// The errors of the commands that the simulation rejected, apart from `run until`.
@@ -119,6 +121,8 @@ package struct Lesson: Sendable {
   var restartConfirmation: RestartConfirmation?
   /// The number of hints shown for the current assignment.
   var shownHintCount = 0
+  /// Whether an exercise's latest hint stands in the place of its goals.
+  var showsHint: Bool = false
 
   /// The lesson for an export, which must not give a solution away.
   package var withoutShownHints: Lesson {

@@ -6,22 +6,26 @@ internal import Scenarios
 internal import Simulation
 
 extension LessonDrawing {
-  /// Returns the lines shown below an assignment: the goals, the limits, the latest hint, and how the
-  /// attempt stands.
+  /// Returns the lines for an assignment: the goals, the limits, and how the attempt stands.
   ///
-  /// Each goal of a task has its own row if all lines then fit into `rows`.
-  func assignmentLines(_ attempt: Attempt, width: Int, rows: Int) -> [[Span]] {
+  /// An exercise first shows only its limits, below the task. After that it has a row for each
+  /// goal, or the current hint in their place.
+  func assignmentLines(_ attempt: Attempt, width: Int) -> [[Span]] {
     let goals = attempt.assignment.goals.indices.map { [goalSpan(at: $0, of: attempt)] }
-    let hint = scene.hintInPanel.map { [Span($0.onOneLine, Style(.notice))] } ?? []
-    let others = [limitSpans(attempt), hint, feedbackSpans(attempt)]
-    func joined(_ paragraphs: [[Span]]) -> [Span] {
-      Array(paragraphs.filter { !$0.isEmpty }.joined(separator: ["  "]))
+    let feedback = feedbackSpans(attempt)
+    let paragraphs: [[Span]]
+    if !attempt.assignment.isGraded {
+      let parts = goals + [limitSpans(attempt), feedback]
+      paragraphs = [Array(parts.filter { !$0.isEmpty }.joined(separator: ["  "]))]
+    } else if scene.followsScript {
+      paragraphs = [limitSpans(attempt)]
+    } else if let hint = scene.hintInPanel {
+      let wayBack = Span("  Esc shows the goals.", .label)
+      paragraphs = [[Span(hint.onOneLine, Style(.notice)), wayBack], feedback]
+    } else {
+      paragraphs = goals + [limitSpans(attempt, fitting: width), feedback]
     }
-    let layouts = [goals + others, [joined(goals)] + others, [joined(goals + others)]].map {
-      $0.flatMap { $0.wrapped(width: width) }
-    }
-    let roomy = attempt.assignment.isGraded ? layouts.first { $0.count <= rows } : nil
-    return roomy ?? layouts[layouts.count - 1]
+    return paragraphs.flatMap { $0.wrapped(width: width) }
   }
 
   private func goalSpan(at index: Int, of attempt: Attempt) -> Span {
@@ -35,16 +39,18 @@ extension LessonDrawing {
     return Span("\(text(mark)) \(label)", isReached ? .success : isViolated ? .fault : .plain)
   }
 
-  /// Returns the limits while they matter, and how to get a hint.
-  private func limitSpans(_ attempt: Attempt) -> [Span] {
+  /// Returns the limits while they matter, as many as fit into `width`, and how to get a hint.
+  private func limitSpans(_ attempt: Attempt, fitting width: Int = .max) -> [Span] {
     guard !attempt.isSolved, attempt.restrictionViolation == nil else { return [] }
     let limits = attempt.assignment.limitTexts(after: attempt.commands.count)
-    let hintCount = scene.hintInPanel == nil ? 0 : scene.lesson?.shownHintCount ?? 0
-    let hasFurtherHint = hintCount < attempt.assignment.hints.count
-    let sentences =
-      (limits.isEmpty ? [] : ["Limits: \(limits.joined(separator: "; "))."])
-      + (hasFurtherHint ? [displayed(scene.hint(.hints))] : [])
-    return sentences.isEmpty ? [] : [Span(sentences.joined(separator: "  "), .label)]
+    let hint = attempt.assignment.hints.isEmpty ? [] : [displayed(scene.hint(.hints))]
+    let texts = limits.indices.reversed().flatMap { last in
+      ["Limits: ", ""].map { label in
+        (["\(label)\(limits[...last].joined(separator: "; "))."] + hint).joined(separator: "  ")
+      }
+    }
+    let text = firstFitting(width, texts.isEmpty ? hint : texts)
+    return text.isEmpty ? [] : [Span(text, .label)]
   }
 
   private func feedbackSpans(_ attempt: Attempt) -> [Span] {

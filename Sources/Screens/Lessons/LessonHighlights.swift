@@ -11,15 +11,20 @@ internal import Simulation
 package struct LessonHighlights: Sendable {
   private let targets: [HighlightTarget]
   /// The messages in flight that the lesson names one by one.
-  let messageIDs: [Int]
+  private(set) var messageIDs: [Int] = []
 
   init(_ allTargets: [HighlightTarget], in world: World) {
-    targets = allTargets.compactMap { target in
-      guard case .inProtocol(let name, let inner) = target else { return target }
-      return name == world.settings.protocol ? inner : nil
-    }
+    self.init(allTargets, in: world.settings.protocol)
     messageIDs = targets.compactMap {
       if case .message(let reference) = $0 { try? world.envelope(reference).id } else { nil }
+    }
+  }
+
+  /// Creates the items without the single messages, which only a simulation can identify.
+  init(_ allTargets: [HighlightTarget], in replication: ReplicationProtocol) {
+    targets = allTargets.compactMap { target in
+      guard case .inProtocol(let name, let inner) = target else { return target }
+      return name == replication ? inner : nil
     }
   }
 
@@ -52,45 +57,23 @@ package struct LessonHighlights: Sendable {
     targets.contains { if case .replicas(_, part) = $0 { true } else { false } }
   }
 
-  /// Whether the lesson points at an event, or at the rule by which a message was rejected.
-  var includesEvent: Bool {
-    includesAtAnyReplica(.event) || targets.contains { if case .rule = $0 { true } else { false } }
+  /// The patterns of the messages that the lesson points at, whether they have arrived or not.
+  var sentPatterns: [LinkPattern] {
+    targets.compactMap { if case .sent(let pattern) = $0 { pattern } else { nil } }
   }
 
-  /// Whether the lesson points at something that a table of the replicas omits or abbreviates.
-  var includesCardOnlyItem: Bool {
-    includesEvent || includesAtAnyReplica(.reads) || includesAtAnyReplica(.links)
-  }
+  var includesRule: Bool { targets.contains { if case .rule = $0 { true } else { false } } }
 
   /// Whether the lesson points at messages that the diagram draws.
-  var includesArrow: Bool {
-    targets.contains { target in
-      guard case .sent(let pattern) = target else { return false }
-      return !Self.isLeftOutOfDiagram(pattern)
-    }
-  }
+  var includesArrow: Bool { !sentPatterns.allSatisfy(Self.isLeftOutOfDiagram) }
+
+  /// Whether the lesson points at messages that no diagram draws.
+  var includesUndrawnMessage: Bool { sentPatterns.contains(where: Self.isLeftOutOfDiagram) }
 
   /// The diagram leaves out STATUS messages and the like, in every protocol.
   private static func isLeftOutOfDiagram(_ pattern: LinkPattern) -> Bool {
     guard let kind = pattern.filter.kind else { return false }
     return kind.role(in: .pbft) == .move && !kind.transfersState
-  }
-
-  /// Returns whether the lesson points at something that neither the logs nor the diagram show.
-  ///
-  /// The logs count votes only in tall rows.
-  func needsCards(beside logs: [ReplicaLog], showingVotes: Bool) -> Bool {
-    targets.contains { target in
-      switch target {
-      case .replicas(let ids, let part):
-        logs.contains { log in
-          (ids.isEmpty || ids.contains(log.id)) && !log.shows(part, withVotes: showingVotes)
-        }
-      case .sent(let pattern): Self.isLeftOutOfDiagram(pattern)
-      case .rule: true
-      case .milestone, .timer, .client, .message, .cluster, .inProtocol: false
-      }
-    }
   }
 
   /// Whether the lesson points at something in the row of the clients and the messages in flight.
@@ -149,18 +132,6 @@ package struct LessonHighlights: Sendable {
       guard case .sent(let pattern) = target, pattern.to == nil else { return false }
       return pattern.filter.matches(kind, view, nil)
         && [nil, .replica(sender)].contains(pattern.from)
-    }
-  }
-}
-
-extension ReplicaLog {
-  /// Returns whether this log's row in the grid shows a part of its replica.
-  fileprivate func shows(_ part: HighlightTarget.ReplicaPart, withVotes: Bool) -> Bool {
-    switch part {
-    case .name, .log, .sequence, .view, .watermarks, .timers: true
-    case .viewChanges: withVotes
-    case .checkpoint: stableCheckpoint != nil || !unstableCheckpoints.isEmpty
-    case .timeout, .values, .reads, .links, .event: false
     }
   }
 }

@@ -10,8 +10,6 @@ struct LessonPanel {
   private static let maxRowsWithDetails: Int = 8
   /// The rows that a question or a task leaves to the picture if it can.
   private static let pictureRows: Int = 7
-  /// The rows that a menu or a table of votes needs.
-  private static let tableRows: Int = 14
   /// The rows of four logs and their heading, which even a long task leaves.
   private static let leastPictureRows: Int = 5
 
@@ -28,13 +26,16 @@ struct LessonPanel {
   var lines: [[Span]] { pages[pageIndex] }
   var hasNextPage: Bool { pageIndex + 1 < pages.count }
 
+  /// Returns the width of a text without a counter, on a screen of this width.
+  static func textWidth(columns: Int) -> Int { max(columns - marginWidth - 1, 1) }
+
   init(_ narration: Narration, in scene: Scene) {
     let body: Region = scene.bodyRegion
     let counter: Span = Span(
       narration.progressLabel.isEmpty ? "" : narration.progressLabel + " ", .muted)
     let isNarrow: Bool = body.columns < minimumScreenSize.columns
     indent = Self.marginWidth + (isNarrow ? 0 : counter.columns)
-    let width: Int = max(body.columns - indent - 1, 1)
+    let width: Int = Self.textWidth(columns: body.columns - (indent - Self.marginWidth))
     let longestRows: Int = [Span(narration.longestText)].wrapped(width: body.columns - 9).count
     let leastRows: Int = narration.isTour ? 2 : scene.usualTextRows
     usualRowCount = min(max(longestRows, leastRows), BodyLayout.maxProseRows)
@@ -46,12 +47,11 @@ struct LessonPanel {
       ((isNarrow ? [counter] : []) + [Span(text, Style(.lesson))]).wrapped(width: width)
     }
     var text: [[Span]] = lines(of: narration.text)
-    let details: [[Span]] = drawing.questionOrAssignmentLines(
-      width: width, rows: availableRows - Self.wantedRows(above: scene) - text.count)
+    let details: [[Span]] = drawing.questionOrAssignmentLines(width: width)
     let limit: Int = Self.rowLimit(
       of: narration, hasDetails: !details.isEmpty, availableRows, scene)
     // ASCII terminals may be unable to highlight, so name the highlighted items if there is room.
-    if scene.glyphs.isASCII, drawing.textAfterAnswer == nil {
+    if scene.glyphs.isASCII, drawing.textAfterAnswer == nil, !narration.text.isEmpty {
       let described: [[Span]] = lines(of: narration.text + drawing.highlightDescription)
       if described.count + details.count <= limit { text = described }
     }
@@ -71,21 +71,17 @@ struct LessonPanel {
     pageIndex = min(scene.presentation.page, pages.count - 1)
   }
 
-  /// The rows that the picture needs, before a task's goals may have a row each.
-  private static func wantedRows(above scene: Scene) -> Int {
-    scene.tab == .cluster && !scene.hasWindow ? pictureRows : tableRows
-  }
-
   private static func rowLimit(
     of narration: Narration, hasDetails: Bool, _ availableRows: Int, _ scene: Scene
   ) -> Int {
-    // Nothing turns the page of the tour, a quiz or a recording, so their panel grows instead.
+    // Nothing turns the page of the tour, a round, a quiz or a recording, so their panel grows instead.
     let hasOnePage: Bool =
-      narration.isTour || scene.teachingAids.quizSession != nil || scene.display.isForRecording
+      narration.isTour || narration.isRound || scene.teachingAids.quizSession != nil
+      || scene.display.isForRecording
       || scene.display.size.isEmpty
     if hasOnePage { return availableRows }
     guard hasDetails else { return BodyLayout.maxProseRows }
-    // The student needs all of a task while working on it.
+    // The student needs all the goals while working on them.
     if scene.isInGradedExercise {
       return max(availableRows - leastPictureRows, BodyLayout.maxProseRows)
     }

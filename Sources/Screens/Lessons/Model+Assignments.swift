@@ -57,7 +57,9 @@ extension Model {
     // Drop the stored attempt first, so that updating the local one does not trigger copy-on-write.
     self.lesson?.assignmentProgress = nil
     let wasSolved = attempt.isSolved
+    let earlierOutcomes = attempt.goalOutcomeSteps
     attempt.updateProgress(from: history)
+    if attempt.goalOutcomeSteps != earlierOutcomes { self.lesson?.showsHint = false }
     self.lesson?.assignmentProgress = (lessonStopIndex, attempt)
     if attempt.isSolved, !wasSolved {
       isRunning = false
@@ -79,12 +81,18 @@ extension Model {
     }
     let count = min((lesson?.shownHintCount ?? 0) + 1, attempt.assignment.hints.count)
     lesson?.shownHintCount = count
-    guard hintInPanel == nil else { return presentation.dismissOutcome() }
-    notice = lesson?.latestHint.map { Notice($0, .lasting) }
+    guard isSolvingExercise else { return notice = lesson?.latestHint.map { Notice($0, .lasting) } }
+    lesson?.showsHint = true
+    presentation.dismissOutcome()
+    presentation.leaveScript()
   }
 }
 
 extension SharedState {
   /// An exercise's latest hint stays on the screen, so that the user can type the command that it gives.
-  var hintInPanel: String? { isSolvingExercise ? lesson?.latestHint : nil }
+  ///
+  /// It gives way to the goals when one of them is decided.
+  var hintInPanel: String? {
+    isSolvingExercise && lesson?.showsHint == true ? lesson?.latestHint : nil
+  }
 }

@@ -52,7 +52,7 @@ extension Model {
     return (problems, warnings)
   }
 
-  /// Draws the screen with one highlight at a time, and returns those that highlight nothing.
+  /// Returns the stop's highlights that highlight nothing.
   private mutating func invisibleHighlights() -> [(
     target: HighlightTarget, missingItem: HighlightTarget
   )] {
@@ -60,14 +60,7 @@ extension Model {
     guard !targets.isEmpty else { return [] }
     _ = update(.resize(display.size))
     finishHistoryScans()
-    var model: Model = self
-    return targets.compactMap { target in
-      target.individualTargets.first { item in
-        model.teachingAids.checkedHighlight = item
-        return !draw(model, model.display.size).cells.contains {
-          $0.style.isHighlighted && !$0.isBlank
-        }
-      }.map { (target, $0) }
-    }
+    let model: Model = withPointedWords
+    return targets.compactMap { target in model.invisibleItem(of: target).map { (target, $0) } }
   }
 }

@@ -11,6 +11,7 @@ extension Model {
     guard let lesson, let stopIndex = latestStopIndex else { return }
     let requestedDisplay = lesson.displaySettingsByStop[stopIndex]
     cursor.sequence = nil
+    cursor.showsReplicaFacts = false
     if let replica = requestedDisplay.selectedReplica { cursor.select(replica) }
     // A highlighted name looks selected, so the keys act on it unless this stop has its own `focus`.
     let pointedItems: LessonHighlights = LessonHighlights(requestedDisplay.highlights, in: world)

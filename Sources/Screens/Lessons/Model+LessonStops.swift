@@ -1,3 +1,4 @@
+internal import Cells
 internal import Scenarios
 internal import Simulation
 
@@ -40,10 +41,13 @@ extension Model {
     // report a lone step as the user's change.
     let hasUserChanges: Bool =
       addedActions != [.steps(1)] && addedActions != [.wait(BranchBuilder.placeholderWaitDuration)]
-    notice = Notice(
-      "the lesson continues on a new branch"
-        + (hasUserChanges ? "; your changes are on \(reference(toBranch: branch))" : "")
-        + " (\(otherBranchesHint))")
+    let news: String = "the lesson continues on a new branch"
+    let changes: String = "your changes are on \(reference(toBranch: branch))"
+    let full: String = news + (hasUserChanges ? "; " + changes : "") + " (\(otherBranchesHint))"
+    // One row is all that a stop has to spare.
+    let wordings: [String] =
+      hasUserChanges ? [full, "\(changes) (\(otherBranchesHint))", changes] : [full, news]
+    notice = Notice(display.size.isEmpty ? full : firstFitting(display.size.columns - 2, wordings))
   }
 
   mutating func revisitStop(_ index: Int, round: Int = 0) throws(InputRefusal) {
@@ -95,6 +99,7 @@ extension Model {
         return true
       }
       isRunning = true
+      presentation.returnToScript()
       return true
     }
     guard !lesson.isOver else { return false }

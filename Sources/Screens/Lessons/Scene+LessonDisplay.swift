@@ -9,9 +9,26 @@ extension Scene {
   /// Whether a scenario with text is open, whose layout may change from stop to stop.
   var isInLesson: Bool { lesson?.hasText == true || !pointedItems.isEmpty }
 
-  func omits(_ part: OmittedPart) -> Bool { lessonDisplay.omittedParts.contains(part) }
+  /// Nil unless the open file is a lesson.
+  var lessonOutline: LessonOutline? { lesson?.isTaught == true ? lesson?.outline.value : nil }
 
-  /// Whether the screen shows only the picture of the network and the lesson's text.
+  /// Whether the lesson's title stands in the place of the picture, because nothing has happened yet.
+  var showsTitle: Bool {
+    followsScript && presentation.answer == nil && history.step == 0 && latestStopIndex == nil
+  }
+
+  /// Returns whether the lesson leaves out a part, which must not hide what the user does alone.
+  func omits(_ part: OmittedPart) -> Bool {
+    guard lessonDisplay.omittedParts.contains(part) else { return false }
+    if followsScript || display.isPlainMode { return true }
+    return switch part {
+    case .details: false
+    case .neededVotes: isAtLatestStop
+    case .node, .roles, .replicaLinks: true
+    }
+  }
+
+  /// Whether the picture of the network has no phases, views or timers.
   var omitsDetails: Bool { tab == .network && omits(.details) }
 
   func omitsLink(_ from: Principal, _ to: Principal) -> Bool {
@@ -31,13 +48,6 @@ extension Scene {
 
   var showsValues: Bool {
     display.wantsValues ?? lessonDisplay.showsValues || pointedItems.includesAtAnyReplica(.values)
-  }
-
-  /// Returns the length of a replica's view-change timeout; nil unless the lesson points at timeouts.
-  func timeoutLabel(_ id: ReplicaID) -> Span? {
-    guard pointedItems.includesAtAnyReplica(.timeout) else { return nil }
-    return Span(world.currentTimeout(of: id).text).highlighted(
-      if: highlights.includes(.timeout, of: id))
   }
 
   /// Returns a replica's stored values, such as `x = ab`, with an ellipsis for those that do not fit.

@@ -6,7 +6,8 @@ internal import Simulation
 
 /// The columns of the log grid.
 ///
-/// One page of sequence numbers gets full cells, and the stretches before and after it are folded.
+/// While few sequence numbers are in use, they get wide cells and the free ones narrow slots.
+/// Otherwise one page of sequence numbers gets full cells, and the stretches before and after it are folded.
 /// The page holds the newest window or, if that is too long, the cluster's current work. It depends
 /// on nothing else in the logs, so the columns stay in place until that would leave the page.
 struct LogAxis {
@@ -40,7 +41,7 @@ struct LogAxis {
     var columns: [Column] = []
     var x: Int = 1 + page.leftMargin
     for part in page.parts {
-      let columnWidth: Int = part.foldWidth ?? cellWidth
+      let columnWidth: Int = part.foldWidth ?? part.slotWidth ?? cellWidth
       columns.append(
         Column(sequences: part.sequences, isFolded: part.foldWidth != nil, x: x, width: columnWidth)
       )

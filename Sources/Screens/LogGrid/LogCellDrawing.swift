@@ -15,7 +15,7 @@ struct LogCellDrawing: Drawing {
   }
 
   let scene: Scene
-  let width: Int
+  var width: Int
   var height: Int = 1
   /// The columns of the longest request name, so that all cells agree on whether words fit.
   var nameWidth: Int = 1
@@ -25,6 +25,15 @@ struct LogCellDrawing: Drawing {
   static let wordWidth: Int = 12
   /// The columns of `pre-prep.` and `committed`.
   static let shortWordWidth: Int = 9
+
+  /// Whether the cells are wide enough to name their phases.
+  var spellsPhases: Bool { width >= Self.shortWordWidth + (height >= 3 ? 0 : nameWidth + 1) }
+
+  func resized(to width: Int) -> LogCellDrawing {
+    var drawing: LogCellDrawing = self
+    drawing.width = width
+    return drawing
+  }
 
   /// Returns the lines of a cell, each as wide as the cell.
   ///
@@ -43,7 +52,11 @@ struct LogCellDrawing: Drawing {
         allowsWord: !hasWordLine)
     ]
     guard height > 1 else { return lines }
-    let texts: [String] = hasWordLine ? [word, votes] : [votes]
+    // Below a word that follows the name, the votes start where that word does.
+    let indented: String = "".leftAligned(nameWidth + 2) + votes
+    let isIndented: Bool = width > nameWidth + 1 + Self.wordWidth && indented.columns <= width
+    let texts: [String] =
+      hasWordLine ? [word, votes] : [isIndented ? indented.leftAligned(width) : votes]
     lines += texts.map { [centred($0, fill)] }
     let blank: [Span] = [Span.blank(width, fill)]
     let spareRows: Int = height - lines.count
@@ -71,10 +84,9 @@ struct LogCellDrawing: Drawing {
     guard let digest = cell.digest else {
       return [centred(firstFitting(width, phases), markerStyle ?? fill)]
     }
-    // In a conflict, the name has its request's colour, so a marker goes on the phase.
+    // In a conflict, the name has its request's colour.
     let hasOwnColour: Bool = isDisputed || !cell.otherDigests.isEmpty
     let nameStyle: Style = hasOwnColour ? requestStyle(digest) : markerStyle ?? fill
-    let phaseStyle: Style = hasOwnColour ? markerStyle ?? fill : fill
     let others: [Span] = cell.otherDigests.flatMap {
       [Span(text(glyphs.notEqualSign), Style(.alert)), Span(shortName(of: $0), requestStyle($0))]
     }
@@ -88,7 +100,17 @@ struct LogCellDrawing: Drawing {
     let leftPadding: Int = phase == mark ? padding / 2 : min(hasRoomBeforeWords ? 1 : 0, padding)
     var spans: [Span] = [Span(name.rightAligned(name.columns + leftPadding), nameStyle)] + others
     spans[spans.count - 1].text += separator
-    return spans + [Span(phase, phaseStyle), Span.blank(padding - leftPadding, fill)]
+    let rightPadding: Int = padding - leftPadding
+    guard hasOwnColour, let markerStyle else {
+      return spans + [Span(phase, fill), Span.blank(rightPadding, fill)]
+    }
+    // The marker takes a free column after a word, or else the phase's place.
+    guard phase != mark, rightPadding > 0 else {
+      return spans + [Span(phase, markerStyle), Span.blank(rightPadding, fill)]
+    }
+    return spans + [
+      Span(phase, fill), Span.blank(rightPadding - 1, fill), .symbol(glyphs.arrowLeft, markerStyle),
+    ]
   }
 
   /// Returns the fullest name and phase that fit together, or else the shortest.

@@ -9,18 +9,20 @@ internal import Simulation
 extension LogGridDrawing {
   private typealias Entry = (mark: Span, meanings: [String])
 
-  /// Returns the phases, which are always the same, and then the other symbols on the screen.
+  /// Returns the phases, unless the cells spell them, and then the other symbols on the screen.
   ///
   /// The rarest symbols come first, and `hints` about keys end the line if there is room.
   func legendLine(width: Int, hints: [[String]] = []) -> [Span] {
-    var line: [Span] = cells.phaseLegend(width: width)
+    var line: [Span] = cells.spellsPhases ? [] : cells.phaseLegend(width: width)
     for (mark, meanings) in visibleEntries + hints.map({ (Span(""), $0) }) {
-      let prefix: [Span] = mark.text.isEmpty ? ["  "] : ["  ", mark, " "]
+      let prefix: [Span] = (line.isEmpty ? [] : ["  "]) + (mark.text.isEmpty ? [] : [mark, " "])
       let freeWidth: Int = width - line.columns - prefix.columns
       guard let meaning = meanings.first(where: { $0.columns <= freeWidth }) else { continue }
       line += prefix + [Span(meaning, .muted)]
     }
-    return line
+    guard scene.pointedItems.includes(.cluster(.legend)) else { return line }
+    let label: Span = Span("legend", .label)
+    return [label.highlighted(if: scene.highlights.includes(.cluster(.legend))), "  "] + line
   }
 
   private var visibleEntries: [Entry] {
@@ -46,7 +48,8 @@ extension LogGridDrawing {
       "from an earlier \(formatter.terms.view)", "earlier \(formatter.terms.view)",
       if: shown.contains { if case .reachedInEarlierView = $0.state { true } else { false } })
     add(.symbol(glyphs.log.heldBack, .plain), "held back", if: shown.contains(where: \.isHeldBack))
-    for state in Self.unusualStates where states.contains(state) {
+    let unspelled: [LogCell.State] = cells.spellsPhases ? statesInFolds + [.incomplete] : states
+    for state in Self.unusualStates where states.contains(state) && unspelled.contains(state) {
       let meanings: [String?] = [formatter.name(of: state), cells.word(for: state, width: .max)]
       entries.append((cells.symbol(of: state), meanings.compactMap(\.self)))
     }
@@ -64,7 +67,9 @@ extension LogGridDrawing {
     add(
       scene.checkpointSymbol(isStable: true), "stable checkpoint", "checkpoint",
       if: logs.contains { $0.stableCheckpoint != nil })
-    add(Span("[ ]", Style(.focus)), "watermarks", if: logs[0].watermarks != nil)
+    add(
+      Span("[ ]", Style(.focus)), "watermarks",
+      if: logs[0].watermarks != nil && scene.shownParts.watermarks)
     return entries
   }
 

@@ -12,7 +12,13 @@ extension LogGridDrawing {
     let heading: [[Span]] =
       [[Span("logs", .label)], [Span(viewHeading, .label)], []]
       + axis.columns.indices.flatMap { [[self.heading(at: $0)], []] }
-      + [[Span(world.supports(.checkpoints) ? "watermarks" : " ", .label)], [" "]]
+      + [
+        [
+          Span(
+            world.supports(.checkpoints) && scene.shownParts.watermarks ? "watermarks" : " ", .label
+          )
+        ], [" "],
+      ]
     return [heading] + scene.logGrid.logs.map(tableRow)
   }
 
@@ -22,7 +28,11 @@ extension LogGridDrawing {
       [row.lines(at: $0).first ?? [], row.marks(after: $0)]
     }
     let notes: [Span] = LogRowLabels(scene: scene, log: log).notes(isTall: false)
+    let facts: ReplicaFactList = ReplicaFactList(scene: scene, id: log.id)
+    let remarks: [[Span]] =
+      notes.prefix(1).map { [$0] } + facts.pointed
+      + (scene.followsScript ? facts.background(showsVotes: true) : facts.inProgress)
     return [[name(of: log)], [view(of: log)], row.marksBeforeAxis()] + columns
-      + [[row.watermarksLabel], Array(notes.prefix(1))]
+      + [[row.watermarksLabel], Array(remarks.joined(separator: [ReplicaFactList.gap]))]
   }
 }

@@ -27,7 +27,7 @@ struct LogGridDrawing: Drawing {
     self.scene = scene
     self.size = size
     self.foldedNames = foldedNames
-    spellsOutView = width >= (size.isTall ? 76 : 110)
+    spellsOutView = width >= (size.isTall || scene.followsScript ? 76 : 110)
     let leastNameWidth: Int = (scene.totalReplicaCount > 10 ? 6 : 5) + (spellsOutView ? 1 : 0)
     nameWidth = foldedNames.values.reduce(leastNameWidth) { max($0, $1.columns + 1) }
     viewWidth = Self.viewWidth(scene, isSpelledOut: spellsOutView, isTall: size.isTall)
@@ -38,8 +38,10 @@ struct LogGridDrawing: Drawing {
     let cells: LogCellDrawing = LogCellDrawing(
       scene: scene, width: axis.cellWidth, height: size.cellHeight, nameWidth: axis.nameWidth)
     self.cells = cells
-    commonLines = contents.map { content in
-      content.map { cells.lines(of: $0.cells[0], disagreement: $0.disagreement) } ?? []
+    commonLines = zip(contents, axis.columns).map { content, column in
+      guard let content else { return [] }
+      return cells.resized(to: column.width).lines(
+        of: content.cells[0], disagreement: content.disagreement)
     }
   }
 
@@ -63,13 +65,14 @@ struct LogGridDrawing: Drawing {
     LogRowDrawing(log, on: axis, contents: contents, cells: cells, commonLines: commonLines)
   }
 
-  /// Returns the heading and the given rows.
-  func screenPart(_ region: Region, logs: [ReplicaLog]) -> ScreenPart {
+  /// Returns the heading and the given rows, with the facts that have room beside them.
+  func screenPart(_ region: Region, logs: [ReplicaLog], facts: LogFactLayout) -> ScreenPart {
     ScreenPart("logs", region, hitTest: { target(at: $0, in: region, logs: logs) }) { buffer in
       drawHeading(&buffer, region.row(0))
       for (index, log) in logs.enumerated() {
         draw(
-          &buffer, log, region.inset(top: 1 + index * size.pitch).split(top: size.cellHeight).top)
+          &buffer, log, region.inset(top: 1 + index * size.pitch).split(top: size.cellHeight).top,
+          facts)
       }
     }
   }
@@ -106,10 +109,10 @@ struct LogGridDrawing: Drawing {
     }
   }
 
-  /// Empty in a protocol without views.
+  /// Empty if no views are shown.
   var viewHeading: String {
     let hasViews: Bool = world.machines.contains { world.viewStatus(of: $0) != nil }
-    return hasViews ? formatter.terms.view : ""
+    return hasViews && scene.shownParts.views ? formatter.terms.view : ""
   }
 
   func heading(at index: Int) -> Span {
@@ -124,30 +127,42 @@ struct LogGridDrawing: Drawing {
     }
     guard let disagreement = content.disagreement else {
       let n: SequenceNumber = column.sequences.upperBound
-      guard n == scene.focusedSequence else { return Span(String(last), .muted) }
-      return Span(firstFitting(column.width, [n.label, String(last)]), Style(.focus, .reverse))
+      let isWide: Bool = column.width >= LogCellDrawing.shortWordWidth
+      guard n == scene.focusedSequence else { return Span(isWide ? n.label : String(last), .muted) }
+      let style: Style = scene.followsScript ? .plain.bold : Style(.focus, .reverse)
+      return Span(firstFitting(column.width, [n.label, String(last)]), style)
     }
     let nextIsMarked: Bool = contents.dropFirst(index + 1).first??.disagreement != nil
     let sign: String = text(glyphs.notEqualSign)
     let label: String =
       switch disagreement {
-      case .conflict: firstFitting(column.width, ["\(last) CONFLICT", "\(last)" + sign])
+      case .conflict:
+        firstFitting(column.width, ["seq \(last) CONFLICT", "\(last) CONFLICT", "\(last)" + sign])
       case .fork where nextIsMarked:
-        firstFitting(column.width, ["\(last) FORK", "\(last)" + text(glyphs.log.violation)])
-      case .fork: "\(last) FORK"
+        firstFitting(
+          column.width,
+          ["seq \(last) FORK", "\(last) FORK", "\(last)" + text(glyphs.log.violation)])
+      case .fork: firstFitting(column.width, ["seq \(last) FORK", "\(last) FORK"])
       }
     return cells.centred(label, Style(.alert))
   }
 
   // MARK: The rows
 
-  private func draw(_ buffer: inout CellBuffer, _ log: ReplicaLog, _ region: Region) {
+  private func draw(
+    _ buffer: inout CellBuffer, _ log: ReplicaLog, _ region: Region, _ facts: LogFactLayout
+  ) {
     let labels: LogRowLabels = LogRowLabels(scene: scene, log: log)
     let (labelRegion, axisRegion): (Region, Region) = region.split(left: labelWidth)
     let row: LogRowDrawing = row(of: log)
     row.draw(&buffer, axisRegion)
 
-    let notes: [Span] = labels.notes(isTall: size.isTall)
+    let factLines: [[Span]] = facts.linesBeside[log.id] ?? []
+    let firstFactRow: Int = min(cells.nameLineIndex, max(region.rows - factLines.count, 0))
+    scene.putLines(&buffer, factLines, in: axisRegion.inset(left: facts.x, top: firstFactRow))
+
+    // The facts include the note.
+    let notes: [Span] = factLines.isEmpty ? labels.notes(isTall: size.isTall) : []
     let placed: (note: Span, x: Int)? = row.placed(notes, width: axisRegion.columns)
     if let placed {
       scene.putLines(

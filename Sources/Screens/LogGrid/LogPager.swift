@@ -10,6 +10,8 @@ struct LogPage {
     let sequences: ClosedRange<SequenceNumber>
     /// The columns of a fold; nil for a cell.
     var foldWidth: Int?
+    /// The columns of an unused sequence number beside wide cells; nil for any other part.
+    var slotWidth: Int?
   }
 
   var parts: [Part]
@@ -23,24 +25,26 @@ struct LogPage {
   let holdsWindow: Bool
 
   var width: Int {
-    parts.reduce(1 + leftMargin + rightMargin) { $0 + ($1.foldWidth ?? cellWidth) + 1 }
+    parts.reduce(1 + leftMargin + rightMargin) {
+      $0 + ($1.foldWidth ?? $1.slotWidth ?? cellWidth) + 1
+    }
   }
 }
 
 /// Chooses the page of sequence numbers that gets full cells, and the widths of all columns.
 struct LogPager: Drawing {
   let scene: Scene
-  private let width: Int
-  private let size: LogRowSize
+  let width: Int
+  let size: LogRowSize
   /// The watermarks of the replica that is furthest ahead; nil in a protocol without them.
   private let newestWindow: ClosedRange<Int>?
   /// The last sequence number that needs a column.
-  private let end: Int
+  let end: Int
   /// The sequence numbers that get a cell even outside the page.
-  private let pinned: [Int]
+  let pinned: [Int]
 
   /// The room for a note such as `7 behind`.
-  private static let noteWidth: Int = 8
+  static let noteWidth: Int = 8
   /// The least number of cells that is worth showing if the window is short.
   private static let usualCellCount: Int = 10
   /// The most columns that the fold before the page takes from those left over.
@@ -66,9 +70,9 @@ struct LogPager: Drawing {
     self.pinned = pinned.map(\.number)
   }
 
-  var page: LogPage { widened(pageWithWindow ?? pageWithCurrentWork) }
+  var page: LogPage { pageOfWideCells ?? widened(pageWithWindow ?? pageWithCurrentWork) }
 
-  private var isNarrow: Bool { width < 46 }
+  var isNarrow: Bool { width < 46 }
 
   // MARK: Pages that hold a window
 
@@ -86,7 +90,7 @@ struct LogPager: Drawing {
       // The page moves no further than it must, so that it also holds a window that lags a little.
       let offset: Int = max(window.upperBound - count, 0)
       // Before the window is given up, the cells and then the watermarks are shortened.
-      let isLastResort: Bool = slideCount == 0 && !size.prefersWideCells
+      let isLastResort: Bool = slideCount == 0
       for abbreviates in isLastResort ? [false, true] : [false] {
         let page: LogPage = page(
           offset + 1...offset + count, holdsWindow: true, isCramped: isLastResort,
@@ -174,16 +178,13 @@ struct LogPager: Drawing {
   private var outerFoldWidth: Int { isNarrow ? 4 : size.isTall ? 6 : Self.noteWidth }
 
   /// Requests are named in order, so the last sequence number of a page suggests its longest name.
-  private func nameWidth(upTo number: Int) -> Int {
+  func nameWidth(upTo number: Int) -> Int {
     let batchWidth: Int = settings.batchSize > 1 ? 1 + String(settings.batchSize).utf8.count : 0
     return DigestShortNames.name(of: number - 1).utf8.count + batchWidth
   }
 
   private func comfortableCellWidth(nameWidth: Int) -> Int {
-    guard size.isTall else { return nameWidth + 2 }
-    guard size.prefersWideCells, size.cellHeight >= 3, !isNarrow else { return nameWidth + 4 }
-    return max(
-      nameWidth + 4, width >= 60 ? LogCellDrawing.wordWidth : LogCellDrawing.shortWordWidth)
+    nameWidth + (size.isTall ? 4 : 2)
   }
 
   private func leftMargin(
@@ -200,7 +201,7 @@ struct LogPager: Drawing {
   }
 
   /// Returns the columns after the last bracket that the watermarks of a page can need.
-  private func watermarkWidth(upTo last: Int, _ holdsWindow: Bool, _ isAbbreviated: Bool) -> Int {
+  func watermarkWidth(upTo last: Int, _ holdsWindow: Bool, _ isAbbreviated: Bool) -> Int {
     guard let window = newestWindow else { return 0 }
     let highDigits: Int = String(last).utf8.count
     if size.isTall { return " H=".utf8.count + highDigits }

@@ -31,6 +31,7 @@ struct LogRowDrawing: Drawing {
   }
 
   private var isTall: Bool { cells.height > 1 }
+  private var showsWindow: Bool { scene.shownParts.watermarks }
   private var low: SequenceNumber? { log.watermarks?.lowerBound }
 
   /// Draws everything but the note; `region` starts where the axis does.
@@ -91,7 +92,8 @@ struct LogRowDrawing: Drawing {
     }
     let votes: String = votes(for: cell, at: n)
     if marker == nil, votes.isEmpty, cell == content.cells[0] { return commonLines[index] }
-    return cells.lines(of: cell, disagreement: content.disagreement, marker: marker, votes: votes)
+    return cells.resized(to: column.width).lines(
+      of: cell, disagreement: content.disagreement, marker: marker, votes: votes)
   }
 
   private func lines(of fold: LogFold, in column: LogAxis.Column) -> [[Span]] {
@@ -165,7 +167,7 @@ struct LogRowDrawing: Drawing {
 
   /// Returns the opening bracket of a window that starts at sequence number 1.
   func marksBeforeAxis(line: Int = 0) -> [Span] {
-    low == .zero ? [bracket(isLow: true, line: line)] : []
+    low == .zero && showsWindow ? [bracket(isLow: true, line: line)] : []
   }
 
   /// Returns what fills the gap after a column: a checkpoint, a bracket or the thin line.
@@ -177,7 +179,7 @@ struct LogRowDrawing: Drawing {
     } else if line == cells.nameLineIndex, continuesLine(after: index) {
       spans.append(.symbol(glyphs.log.checkpointed, Style(.frame)))
     }
-    if n == low || n == log.watermarks?.upperBound {
+    if showsWindow, n == low || n == log.watermarks?.upperBound {
       spans.append(bracket(isLow: n == low, line: line))
     }
     return spans
@@ -204,9 +206,9 @@ struct LogRowDrawing: Drawing {
       if: scene.highlights.includes(.checkpoint, of: log.id))
   }
 
-  /// The places of the brackets that enclose h < n ≤ H; nil in a protocol without watermarks.
+  /// The places of the brackets that enclose h < n ≤ H; nil if no watermarks are shown.
   private var bracketPositions: (low: Int, high: Int)? {
-    guard let watermarks = log.watermarks else { return nil }
+    guard showsWindow, let watermarks = log.watermarks else { return nil }
     func x(after n: SequenceNumber, inFold: (LogFold) -> Int?) -> Int {
       guard let index = axis.columns.firstIndex(where: { $0.sequences.contains(n) }) else {
         return axis.columns[0].x - 1
@@ -237,9 +239,9 @@ struct LogRowDrawing: Drawing {
       if: scene.highlights.includes(.watermarks, of: log.id))
   }
 
-  /// Both watermarks in one text; empty in a protocol without them.
+  /// Both watermarks in one text; empty if none are shown.
   var watermarksLabel: Span {
-    guard let watermarks = log.watermarks else { return "" }
+    guard showsWindow, let watermarks = log.watermarks else { return "" }
     let low: Int = watermarks.lowerBound.number
     let high: Int = watermarks.upperBound.number
     return highlightedAsWatermark(
@@ -264,13 +266,19 @@ struct LogRowDrawing: Drawing {
 
   // MARK: The note
 
+  /// The first position after the cells and the watermarks that a text can take.
+  var freeX: Int {
+    guard showsWindow, let watermarks = log.watermarks else { return contentEndX + 2 }
+    guard isTall else { return contentEndX + watermarksLabel.columns + 3 }
+    return contentEndX + "H=\(watermarks.upperBound.number)".utf8.count + 2
+  }
+
   /// Returns the fullest of the notes that fits outside the window, with its position.
   ///
   /// If the window fills the row, the note covers a fold.
   func placed(_ notes: [Span], width: Int) -> (note: Span, x: Int)? {
     guard !notes.isEmpty else { return nil }
-    let labelWidth: Int = isTall || log.watermarks == nil ? 0 : watermarksLabel.columns + 2
-    let rightX: Int = contentEndX + 1 + labelWidth
+    let rightX: Int = isTall ? contentEndX + 1 : freeX
     var places: [Range<Int>] = [rightX..<max(width, rightX)]
     // A line of discarded entries can be covered up to its checkpoint.
     if let brackets = bracketPositions, log.lastExecuted >= low ?? .zero {

@@ -20,9 +20,9 @@ struct LogRowLabels: Drawing {
       if: scene.highlights.includes(.log, of: id))
   }
 
-  /// Returns the view, such as `view 0`, `v0` or `v0►1`; empty in a protocol without views.
+  /// Returns the view, such as `view 0`, `v0` or `v0►1`; empty if no views are shown.
   func view(width: Int) -> Span {
-    guard world.viewStatus(of: log.id) != nil else { return "" }
+    guard scene.shownParts.views, world.viewStatus(of: log.id) != nil else { return "" }
     let view: ReplicaView = log.view
     let style: Style =
       view.isOld
@@ -46,10 +46,7 @@ struct LogRowLabels: Drawing {
   // MARK: Notes
 
   /// What is unusual about the replica, longest first; empty if nothing is.
-  ///
-  /// A row of one line also uses its note for a timer that the lesson points at.
   func notes(isTall: Bool) -> [Span] {
-    if !isTall, scene.pointedItems.includes(.timers, of: log.id) { return timerNotes }
     if log.status == .crashed { return isTall ? [] : [Span("crashed", .fault)] }
     let isPointedAt: Bool =
       log.stableCheckpoint == nil && log.status != nil
@@ -79,41 +76,27 @@ struct LogRowLabels: Drawing {
     return (log.view.isOld ? ["\(oldView), \(full)"] : []) + [full, short]
   }
 
-  private var timerNotes: [Span] {
-    let countdown: String =
-      scene.viewChangeTimer(of: log.id).map { scene.countdown(to: $0.due) } ?? "off"
-    return ["timer " + countdown, countdown].map {
-      Span($0, Style(.maintenanceMessage)).highlighted(
-        if: scene.highlights.includes(.timers, of: log.id))
-    }
-  }
-
   // MARK: Tall rows
 
   /// Returns the lines below the name, as many as there is room for.
   ///
-  /// `note` is the replica's note if it has found no room beside the cells.
+  /// `note` is the replica's note if it has found no room beside the cells. A stop has timers and
+  /// votes only among the ``ReplicaFactList``.
   func details(note: Span?, size: Size) -> [[Span]] {
-    let pointed: LessonHighlights = scene.pointedItems
-    let votes: [Span]? = viewChangeVotes(width: size.columns)
-    let timer: [Span]? = timer(width: size.columns)
     let role: Span = note ?? scene.roleLabel(log.id, width: size.columns)
-    let urgent: [[Span]?] =
-      pointed.includes(.viewChanges, of: log.id) ? [votes, timer] : [timer, votes]
-    let lines: [[Span]] = urgent.compactMap(\.self)
+    guard !scene.followsScript else { return [[role]] }
+    let lines: [[Span]] = [timer(width: size.columns), viewChangeVotes(width: size.columns)]
+      .compactMap(\.self)
     return lines.count < size.rows ? [[role]] + lines : Array(lines.prefix(size.rows))
   }
 
   private func viewChangeVotes(width: Int) -> [Span]? {
     guard log.status != .crashed, let votes = world.viewChangeVotes(at: log.id) else { return nil }
-    return [Span(scene.voteLabel(votes, width: width).text, Style(.viewChange))].highlighted(
-      if: scene.highlights.includes(.viewChanges, of: log.id))
+    return [Span(scene.voteLabel(votes, width: width).text, Style(.viewChange))]
   }
 
   private func timer(width: Int) -> [Span]? {
-    guard scene.viewChangeTimer(of: log.id) != nil else {
-      return scene.pointedItems.includes(.timers, of: log.id) ? [timerNotes[0]] : nil
-    }
+    guard scene.viewChangeTimer(of: log.id) != nil else { return nil }
     let prefix: String = width >= 14 ? "timer " : ""
     return [Span(prefix, .muted), scene.timerBar(log.id, width: width - prefix.columns)]
   }

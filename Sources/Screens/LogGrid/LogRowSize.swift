@@ -2,8 +2,6 @@
 struct LogRowSize: Equatable {
   /// The distance from one replica's row to the next.
   let pitch: Int
-  /// Whether a few wide cells matter more than a whole window, as in big mode.
-  var prefersWideCells: Bool = false
 
   static let oneLine: LogRowSize = LogRowSize(pitch: 1)
 

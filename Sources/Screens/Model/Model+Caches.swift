@@ -5,8 +5,7 @@ extension Model {
   /// Without a terminal, most states are never drawn, so the diagram is left to the frame.
   mutating func refreshDiagram() {
     let isNeeded: Bool =
-      workQueue.runsWorkInSlices
-      && (tab == .diagram || tab == .cluster && !display.isBigMode && !display.isZoomed)
+      workQueue.runsWorkInSlices && (tab == .diagram || tab == .cluster)
     historyCache.diagram = isNeeded ? DiagramDrawing(scene: Scene(self)).wholeDiagram : nil
   }
 

@@ -16,7 +16,8 @@ extension Model {
     screen.details[.client] = cursor.client.map { Int($0.number) }
     screen.details[.message] = cursor.focus == .messages ? cursor.selectedMessageID : nil
     screen.details[.sequence] = cursor.sequence?.number
-    screen.details[.zoom] = display.isZoomed ? 1 : nil
+    screen.details[.zoom] =
+      (tab == .cluster ? cursor.showsReplicaFacts : display.isZoomed) ? 1 : nil
     (tabs[tab] as? any SelectionSaving)?.save(to: &screen, in: self)
     screen.details[.stop] = latestStopIndex.map { $0 + 1 }
     screen.details[.page] = presentation.page > 0 ? presentation.page : nil
@@ -58,7 +59,10 @@ extension Model {
     cursor.sequence = screen.details[.sequence].flatMap {
       (1...TabQuery.maxNumericArgument).contains($0) ? SequenceNumber($0) : nil
     }
-    display.isZoomed = screen.details[.zoom] != nil
+    // On the Cluster tab, the closer look is at the selected replica.
+    let isZoomed: Bool = screen.details[.zoom] != nil
+    cursor.showsReplicaFacts = isZoomed && tab == .cluster
+    display.isZoomed = isZoomed && tab != .cluster
   }
 
   private mutating func restoreStop(_ details: [SavedScreen.Detail: Int]) {

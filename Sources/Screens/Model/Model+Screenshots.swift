@@ -21,6 +21,7 @@ extension Model {
 
   /// Moves to a step of the current branch.
   package mutating func goTo(step: Int) {
+    if step != history.step { presentation.leaveScript() }
     change { model in
       do throws(InputRefusal) {
         try model.performHistoryCommand(.goTo(step: step, branch: nil))

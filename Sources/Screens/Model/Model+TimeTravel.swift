@@ -153,7 +153,7 @@ extension Model {
   mutating func dragTimeline(to position: Position) throws(InputRefusal) {
     guard display.meetsMinimumSize else { return }
     let timelineRow: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
-    let barRegion = timelineRow.timelineRowLayout(ScreenLayout(display.size).timeline).bar
+    let barRegion = timelineRow.timelineRowLayout(ScreenLayout(timelineRow.scene).timeline).bar
     let step = timelineRow.timelineBar(barRegion).step(at: position.x - barRegion.x)
     if step != history.step { try performHistoryCommand(.goTo(step: step, branch: nil)) }
   }
@@ -162,7 +162,8 @@ extension Model {
   private var bar: TimelineBar {
     let size: Size = display.size.isEmpty ? Size(columns: 80, rows: 24) : display.size
     let timelineRow: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
-    return timelineRow.timelineBar(timelineRow.timelineRowLayout(ScreenLayout(size).timeline).bar)
+    let row: Region = Region(size: size).row(0)
+    return timelineRow.timelineBar(timelineRow.timelineRowLayout(row).bar)
   }
 
   /// The hint that tells the user how to reach another branch of the simulation's history.

@@ -13,7 +13,9 @@ extension Model {
     let input: Input = if case .key(let key) = input { .key(plainForm(of: key)) } else { input }
     return change { model in
       do throws(InputRefusal) {
-        return try model.handle(input)
+        // A tick only continues what the script or the user has begun.
+        if input == .tick { return try model.handle(input) }
+        return try model.watchingScript { model throws(InputRefusal) in try model.handle(input) }
       } catch {
         model.report(error)
         return .none

@@ -2,7 +2,7 @@ internal import Cells
 
 /// Controls zooming and big mode, the enlarged layout for projectors.
 extension Model {
-  /// Toggles between showing only the focused pane and showing all panes.
+  /// Gives the current tab the rows of the list and the text below it, or takes them back.
   mutating func toggleZoom() throws(InputRefusal) {
     guard tabTakesKeys else {
       throw InputRefusal(
@@ -11,18 +11,15 @@ extension Model {
     guard tab != .start else { throw InputRefusal("the Start tab cannot be zoomed") }
     guard !display.isZoomed else { return zoomOut() }
     display.isZoomed = true
-    let paneDescription =
-      tab != .cluster
-      ? "the \(tab.title) tab"
-      : cursor.focus == .messages ? "the messages" : "\(replica)"
     notice = Notice(
-      "zoomed in on \(paneDescription); press \(keys.name(of: .togglePaneZoom)) or Esc to go back")
+      "zoomed in on the \(tab.title) tab; press \(keys.name(of: .togglePaneZoom)) or Esc to go back"
+    )
   }
 
   mutating func zoomOut() {
     display.isZoomed = false
     // Some tabs look the same either way.
-    if tab != .cluster { notice = Notice("zoomed out") }
+    notice = Notice("zoomed out")
   }
 
   /// Switches big mode, the enlarged layout for projectors, on or off.

@@ -44,11 +44,6 @@ package struct Model: SharedState, Sendable {
     teachingAids = TeachingAids(lesson: lesson)
     historyCache.previousWorld = history.previousWorld
     if comparesProtocols { cursor.tab = .compare }
-    if currentLessonDisplay.tabSelection == .network,
-      currentLessonDisplay.omittedParts.contains(.details)
-    {
-      cursor.tab = .network
-    }
   }
 
   package var world: World { history.world }

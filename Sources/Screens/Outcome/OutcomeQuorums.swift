@@ -20,7 +20,7 @@ struct OutcomeQuorums: Drawing {
     self.scene = scene
     var area: Region = region
     if scene.tab == .cluster, scene.display.isLarge {
-      let diagram: Region = ClusterDrawing(scene: scene).clusterLayout(region).diagramRegion
+      let diagram: Region = ClusterLayout(region, scene).diagramRegion
       keepsLayout = !diagram.isEmpty
       if keepsLayout { area = diagram }
     }
@@ -56,11 +56,12 @@ struct OutcomeQuorums: Drawing {
     let cluster: ClusterDrawing = ClusterDrawing(scene: scene)
     var parts: [ScreenPart] = InFlightListDrawing(scene: scene).parts(body)
     var region: Region = pictureRegion
-    if keepsLayout { parts += cluster.partsAbovePicture(cluster.clusterLayout(body.tabContent)) }
+    if keepsLayout { parts += cluster.partsAboveDiagram(ClusterLayout(body.tabContent, scene)) }
     if let logs {
       let (legend, rest): (Region, Region) = region.split(
-        top: region.rows > lines.count + 1 ? 1 : 0)
-      parts += cluster.logGridParts(logs.rows, in: [logs.region], legend: legend)
+        top: scene.showsLogLegend && region.rows > lines.count + 1 ? 1 : 0)
+      let drawing: LogsDrawing = LogsDrawing(scene, width: logs.region.columns, rows: logs.rows)
+      parts += drawing.gridParts([logs.region]) + [drawing.legendPart(legend)]
       region = rest
     }
     let size: Size = Size(columns: region.columns - 2, rows: lines.count)

@@ -20,7 +20,7 @@ extension HighlightTarget {
     case .cluster(.cost): "cost"
     case .cluster(.branches): "branches"
     case .inProtocol: "compare"
-    case .cluster(.overlap): nil
+    case .cluster(.overlap), .cluster(.legend): nil
     }
   }
 }

@@ -29,6 +29,9 @@ extension Model {
       printTruthValue(of: condition, printLine)
       return .none
     }
+    guard stopNumber(in: line) == nil else {
+      throw InputRefusal("Enter and `previous` go from stop to stop; `crash` stops a replica")
+    }
     let commands: [PromptCommand]
     do throws(LanguageError) {
       commands = try PromptCommand.interpretInformalLine(

@@ -35,6 +35,7 @@ extension Model {
     case .start:
       presentation.leaveLessonAnswer()
       presentation.turn(toPage: 0)
+      presentation.returnToScript()
       try goToStart()
     case .reachedStop(let index, let round): try revisitStop(index, round: round)
     case .roundOfAnswer(let round): try resumeLessonAnswer(at: round)

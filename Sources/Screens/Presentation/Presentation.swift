@@ -32,6 +32,10 @@ package struct Presentation: Sendable {
   private(set) var visitedStop: Int?
   /// The page that is shown of a stop that is too long for its panel, from 0.
   private(set) var page: Int = 0
+  /// Whether the user has changed the run, the tab or the selection since a stop was last shown.
+  private(set) var hasLeftScript: Bool = false
+  /// How often a stop has been shown, which tells the script's own changes from the user's.
+  private(set) var arrivalCount: Int = 0
 
   /// Forgets the round, the outcome and the answer if the user has moved away from them.
   mutating func follow(_ history: History) {
@@ -133,6 +137,7 @@ package struct Presentation: Sendable {
     mode = answer.isAtEnd ? .outcomeOfAnswer(source) : .answer(source)
     show(answer.stops[answer.index], in: history)
     page = 0
+    returnToScript()
   }
 
   /// Stops playing any answer, and closes any outcome.
@@ -143,7 +148,15 @@ package struct Presentation: Sendable {
   mutating func visitStop(_ index: Int) {
     visitedStop = index
     page = 0
+    returnToScript()
   }
+
+  mutating func returnToScript() {
+    hasLeftScript = false
+    arrivalCount += 1
+  }
+
+  mutating func leaveScript() { hasLeftScript = true }
 
   mutating func turn(toPage index: Int) { page = index }
 

@@ -109,7 +109,10 @@ extension SharedState {
     guard let lesson else { return nil }
     guard let stop = latestStopIndex else { return .start }
     if let answer = currentLessonAnswer { return .roundOfAnswer(answer.index) }
-    let hasLeftStop = lesson.reachedStops[stop].step < history.step
+    // An exercise's goals have taken the place of its task, even before the first step.
+    let hasLeftStop =
+      lesson.reachedStops[stop].step < history.step
+      || isSolvingExercise && presentation.hasLeftScript
     return hasLeftStop ? .reachedStop(stop, round: 0) : lessonMove(before: stop)
   }
 

@@ -8,6 +8,8 @@ internal import Simulation
 struct PlayedAnswer: Sendable {
   static let maxStopCount: Int = 14
 
+  /// The question, such as "What if the primary crashes?".
+  let title: String
   let outcome: ShownOutcome
   var stops: [ShownRound]
   /// The index of the lesson's stop that plays this answer; nil for the user's own question.
@@ -37,10 +39,14 @@ struct PlayedAnswer: Sendable {
       [ShownRound(step: start, sentences: question, newView: lastByHand?.newView)]
       + ShownRound.series(rounds, in: history)
       + [model.shownRound ?? ShownRound(step: history.step, sentences: [outcome.paragraphs[0]])]
+    self.title = title
     (self.outcome, branchID) = (outcome, history.branches[history.branch].id)
   }
 
   var isAtEnd: Bool { index == stops.count - 1 }
+
+  /// Whether the outcome is reached, and no lesson or list goes on after it.
+  var isOver: Bool { isAtEnd && lessonStop == nil && nextPartID == nil }
 
   var progressLabel: String { "\(index + 1)/\(stops.count)" }
 

@@ -56,6 +56,7 @@ extension Model {
     (historyCache.previousWorld, preferences.showsAnimations, display.isForRecording) = (
       moment.step > 0 ? previousWorld : nil, false, true
     )
+    presentation.returnToScript()
     if let lessonStopIndex {
       presentation.visitStop(lessonStopIndex)
       applyLessonDisplaySettings()

@@ -74,7 +74,8 @@ extension NetworkDrawing {
     let width: Int = 20
     let timer: Span = scene.timerBar(id, width: 0)
     let details: [[Span]] = [
-      [scene.viewLabel(id, width: 10)] + (timer.text.isEmpty ? [] : [", timer", timer]),
+      scene.shownParts.views ? [scene.viewLabel(id, width: 10)] : [],
+      scene.shownParts.timer(of: id) && !timer.text.isEmpty ? ["timer", timer] : [],
       scene.linkLabel(id, width: width),
     ]
     let lines: [[Span]] =

@@ -8,66 +8,35 @@ package import Simulation
 
 /// The text that the Cluster tab shows at one step, for export to a web page.
 package struct ClusterSummary: Sendable {
-  /// The text of one replica's box on the Cluster tab.
-  package struct ReplicaSummary: Hashable, Sendable {
-    package let title: Span
-    package let isCrashed: Bool
-    /// The lines that show the replica's status, such as its view and timer.
-    package let statusLines: [[Span]]
-    package let sequenceProgressLines: [[Span]]
-    /// The replica's last few events, in chronological order.
-    package let logLines: [[Span]]
-  }
-
   /// The heading line, which gives the protocol, the cluster size, the view, the faults and whether
-  /// the cluster is safe.
+  /// the cluster is safe; in a lesson, only what its stop points at.
   package let heading: [Span]
   /// The log grid as rows of cells, starting with its heading.
   package let logGridRows: [[[Span]]]
-  package let logLegend: [Span]
-  /// The sequence number on the cards; nil if it is finished and violates nothing.
+  /// Nil if the legends are hidden.
+  package let logLegend: [Span]?
+  /// The followed sequence number; nil if it is finished and violates nothing.
   package let unsettledSequence: SequenceNumber?
   package let isFocusOnViolation: Bool
   package let followedRequest: RequestName?
-  package let replicaSummaries: [ReplicaSummary]
-  /// A line for each client that has sent a request.
+  /// A line for each client that has sent a request; in a lesson, that its stop points at.
   package let clientLines: [[Span]]
   package let violationText: String?
   package let highlights: LessonHighlights
 }
 
 extension ClusterDrawing {
-  private static let summaryCardWidth: Int = 28
   private static let summaryGridWidth: Int = 78
-  private static let maxSummaryLogLines: Int = 3
 
-  fileprivate func clusterSummary(hasCards: Bool) -> ClusterSummary {
-    let width: Int = Self.summaryCardWidth
-    let cards: [ClusterSummary.ReplicaSummary] = (hasCards ? world.machines : []).map { id in
-      let linkLabel: [Span] = scene.linkLabel(id, width: width)
-      let log: [LogLine] = logLines(of: .replica(id), width: width, atMost: Self.maxSummaryLogLines)
-      return ClusterSummary.ReplicaSummary(
-        title: scene.title(id, width: width), isCrashed: world.isCrashed(id),
-        statusLines: statusLines(id, width: width - 10, showsWatermarks: false)
-          + (linkLabel.isEmpty ? [] : [linkLabel]),
-        sequenceProgressLines: progressLines(id, width: width),
-        logLines: log.reversed().map(\.spans))
-    }
+  fileprivate var clusterSummary: ClusterSummary {
     let grid: LogGridDrawing = LogGridDrawing(scene, width: Self.summaryGridWidth)
-    let header: HeaderDrawing = HeaderDrawing(scene: scene)
-    let labels: ViewLabels = world.viewLabels(arrow: text(glyphs.arrowRight), namesProtocol: false)
     return ClusterSummary(
-      heading: [
-        Span("\(world.protocolName): ", .plain.bold),
-        header.item(header.clusterSizeLabels[0], .members, .plain),
-        Span(", \(labels.viewLabel), \(labels.primaryLabel), "),
-      ] + header.faultStatusSpans(100) + pointedFacts,
-      logGridRows: grid.tableRows, logLegend: grid.legendLine(width: 2 * Self.summaryGridWidth),
+      heading: heading, logGridRows: grid.tableRows,
+      logLegend: scene.shownParts.legend ? grid.legendLine(width: 2 * Self.summaryGridWidth) : nil,
       unsettledSequence: scene.isFocusUnsettled ? scene.focusedSequence : nil,
       isFocusOnViolation: world.sequenceInViolation != nil, followedRequest: scene.focus.request,
-      replicaSummaries: cards,
       clientLines: world.clients.filter {
-        $0.outstandingRequest != nil || $0.lastAcceptedReply != nil
+        !scene.followsScript && ($0.outstandingRequest != nil || $0.lastAcceptedReply != nil)
           || scene.pointedItems.includes(node: .client($0.id))
       }.map {
         clientLine($0, isLong: true)
@@ -76,13 +45,26 @@ extension ClusterDrawing {
       highlights: scene.highlights)
   }
 
+  private var heading: [Span] {
+    let header: HeaderDrawing = HeaderDrawing(scene: scene)
+    let name: Span = Span("\(world.protocolName): ", .plain.bold)
+    guard !scene.followsScript else {
+      let items: [Span] = header.itemsOfStop(isShort: false).flatMap { [$0, "  "] }
+      return (scene.comparesProtocols ? [name] : []) + items + pointedFacts
+    }
+    let labels: ViewLabels = world.viewLabels(arrow: text(glyphs.arrowRight), namesProtocol: false)
+    return [
+      name, Span("\(header.clusterSizeLabels[0]), \(labels.viewLabel), \(labels.primaryLabel), "),
+    ]
+      + header.faultStatusSpans(100)
+  }
+
   /// The facts that a web page shows only when the lesson points at them.
   private var pointedFacts: [Span] {
     HighlightTarget.ClusterPart.allCases.filter { scene.highlights.includes(.cluster($0)) }
       .compactMap { part in
         switch part {
-        case .members, .faults, .safety, .overlap: nil
-        case .time: "\(world.now.roundedSecondsText) s"
+        case .members, .faults, .safety, .time, .overlap, .legend: nil
         case .branches: "run \(history.branches[history.branch].name)"
         case .cost where scene.lessonDisplay.tabSelection == .diagram:
           DiagramDrawing(scene: scene).requestCostSummaries(
@@ -90,7 +72,7 @@ extension ClusterDrawing {
           ).first
         case .cost: scene.comparesProtocols ? pluralised(world.copiesSent, "message") : nil
         }
-      }.flatMap { ["  ", Span($0).highlighted(if: true)] }
+      }.flatMap { [Span($0).highlighted(if: true), "  "] }
   }
 }
 
@@ -102,7 +84,7 @@ package struct StepSummary: Sendable {
   package let waitingForText: String?
   package let network: NetworkSnapshot?
 
-  /// The largest cluster whose cards and waiting line are worth their time at every step.
+  /// The largest cluster whose waiting line is worth its time at every step.
   private static let maxReplicasInDetail: Int = 7
 
   /// Only at a stop does the waiting line have a forecast, which takes a trial run.
@@ -112,7 +94,7 @@ package struct StepSummary: Sendable {
     let isDetailed: Bool = isAtStop || model.totalReplicaCount <= Self.maxReplicasInDetail
     let scenes: [Scene] = model.scenesPerProtocol
     network = NetworkSnapshot(model)
-    clusters = scenes.map { ClusterDrawing(scene: $0).clusterSummary(hasCards: isDetailed) }
+    clusters = scenes.map { ClusterDrawing(scene: $0).clusterSummary }
     let sentences: [String] = CommentaryDrawing(scene: scenes[0], notice: model.notice)
       .headlineTexts
     lastEventText =

@@ -62,7 +62,7 @@ protocol TabDefinition: Sendable {
   ///
   /// Loading continues on each timer tick.
   var isScanningHistory: Bool { get }
-  /// Returns the tab's tables for a web page; nil if the page's cards and diagrams stand for the tab.
+  /// Returns the tab's tables for a web page; nil if the page's logs and diagrams stand for the tab.
   func summary(in scene: Scene) -> TabSummary?
   /// Prepares the tab just before a key press opens it; `selection` is the item selected on the
   /// previous tab.

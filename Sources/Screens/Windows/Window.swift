@@ -69,7 +69,8 @@ extension Window {
   func staysOpen(for action: Action) -> Bool {
     switch action {
     case _ where action.isGlobal: true
-    case .faultMenu, .explainProgress, .showReplicaState, .toggleJumpMenu, .compareBranches,
+    case .faultMenu, .explainProgress, .showReplicaState, .togglePaneZoom, .toggleJumpMenu,
+      .compareBranches,
       .chooseVariableToWatch, .invariants:
       true
     case .undo: showsCurrentStep

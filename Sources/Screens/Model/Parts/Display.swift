@@ -16,7 +16,7 @@ package struct Display: Sendable {
   /// What the user wants below the logs of the Cluster tab; nil leaves that to the lesson.
   var chosenPicture: ClusterPicture?
   var diagramAxis: MessageDiagram.Axis = .phases
-  /// Whether only the focused pane is shown.
+  /// Whether the tab has the rows of the list below it; never true on the Cluster tab.
   package internal(set) var isZoomed: Bool = false
   /// Whether consecutive STATUS messages and their answers are collapsed into one line.
   package internal(set) var collapsesStatusMessages: Bool = true

@@ -14,6 +14,9 @@ package struct ScreenSelection: Equatable, Sendable {
   /// The selected sequence number; nil means the one currently in progress.
   package internal(set) var sequence: SequenceNumber?
 
+  /// Whether the user has asked about the selected replica, whose facts then stand below the logs.
+  var showsReplicaFacts: Bool = false
+
   /// Whether the user has opened the list of messages, which stays when a step empties it.
   private(set) var hasOpenedMessageList: Bool = false
 

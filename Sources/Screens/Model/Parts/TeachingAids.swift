@@ -20,6 +20,8 @@ package struct TeachingAids: Sendable {
   package internal(set) var tour: Tour?
   /// The display settings of the frame that is being exported, instead of the latest lesson stop's.
   @CopyOnWrite var exportedLessonDisplay: LessonDisplaySettings?
+  /// What the frame that is being drawn has no room to highlight; nil until that is known.
+  var pointedWords: [PointedWords]?
   /// The only item to highlight, while its visibility is being checked.
   @CopyOnWrite var checkedHighlight: HighlightTarget?
 }

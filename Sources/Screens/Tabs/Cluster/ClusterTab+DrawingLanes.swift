@@ -5,26 +5,36 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Draws the diagram of the Cluster tab, whose labels stand in for the cards if those are hidden.
+/// Draws the diagram of the Cluster tab, and the labels of its lanes.
 extension ClusterDrawing {
   func fittedDiagram(in region: Region) -> (MessageDiagram, DiagramLayout) {
     let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
     var whole: MessageDiagram = drawing.shownDiagram
-    // A lesson gets the usual rows too, so that no lane moves while it runs.
-    let wantedRows: Int = max(drawing.clientRowCount(whole), drawing.usualClientRowCount, 1)
-    // The caption gives up its row only to a client that the lesson points at.
-    let spareRows: Int = region.rows - 2 * scene.totalReplicaCount
-    let pointedCount: Int = world.clients.count {
-      scene.pointedItems.includes(node: .client($0.id))
-    }
-    let clientRows: Int = max(min(wantedRows, spareRows - 1), min(pointedCount, spareRows), 1)
+    let clientRows: Int = clientRowCount(for: whole, rows: region.rows)
     whole.nodes = clients(of: whole, rows: clientRows) + world.machines.map(Principal.replica)
-    return drawing.fitted(
-      whole, in: region.inset(left: 1), clientRows: clientRows,
-      nameWidth: DiagramDrawing.laneLabelWidth)
+    return drawing.fitted(whole, in: region.inset(left: 1), clientRows: clientRows)
   }
 
-  func diagramParts(_ region: Region, replacesCards: Bool) -> [ScreenPart] {
+  /// The clients that matter get a lane, even if the replicas then have only one row each.
+  private func clientRowCount(for diagram: MessageDiagram, rows: Int) -> Int {
+    let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
+    let count: Int = scene.totalReplicaCount
+    let pointed: [Principal] = world.clients.map { .client($0.id) }.filter {
+      scene.pointedItems.includes(node: $0)
+    }
+    let neededRows: Int = (pointed + (scene.followsScript ? diagram.clients : [])).uniqued().count
+    // A lesson has a row for each of its clients from the start, so that no lane moves.
+    let usualRows: Int =
+      scene.followsScript
+      ? scene.lessonOutline?.clientCount ?? drawing.usualClientRowCount
+      : max(drawing.clientRowCount(diagram), drawing.usualClientRowCount)
+    let captionRows: Int = scene.shownParts.legend ? 1 : 0
+    let rowsPerReplica: Int = rows > 2 * count ? 2 : 1
+    let spareRows: Int = rows - rowsPerReplica * count - (rowsPerReplica == 2 ? captionRows : 1)
+    return max(min(usualRows, spareRows), min(neededRows, rows - count), 1)
+  }
+
+  func diagramParts(_ region: Region) -> [ScreenPart] {
     let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
     let (diagram, layout): (MessageDiagram, DiagramLayout) = fittedDiagram(in: region)
     let plot: Region = region.inset(left: layout.plotRegion.x - region.x)
@@ -33,9 +43,9 @@ extension ClusterDrawing {
     ) { buffer in
       drawing.drawPlot(&buffer, diagram, layout)
       guard layout.nodes.compactMap(layout.y).max() ?? 0 < plot.endY - 1 else { return }
-      // The header may have no room for the sides of a partition, which the cards name.
+      // The header may have no room for the sides of a partition.
       let sides: [Span] =
-        replacesCards && !scene.network.partitionSides.isEmpty
+        !scene.followsScript && !scene.network.partitionSides.isEmpty
         ? [Span(scene.network.partitionLabel + "   ", .fault)] : []
       let caption: [Span] =
         sides
@@ -43,8 +53,8 @@ extension ClusterDrawing {
           diagram, layout, width: plot.columns - sides.columns, prefersLegend: true)
       scene.putLines(&buffer, [caption], in: plot.row(plot.rows - 1))
     }
-    return [picture, clientLabels(layout)]
-      + world.machines.map { replicaLabel($0, layout, isDetailed: replacesCards) }
+    return [picture, clientLabels(diagram, layout)]
+      + world.machines.map { replicaLabel($0, layout) }
   }
 
   /// Returns the selected client and those of the diagram, and in spare rows other active ones.
@@ -60,7 +70,7 @@ extension ClusterDrawing {
     return all.prefix(rows).sorted() + first.dropFirst(rows)
   }
 
-  private func clientLabels(_ layout: DiagramLayout) -> ScreenPart {
+  private func clientLabels(_ diagram: MessageDiagram, _ layout: DiagramLayout) -> ScreenPart {
     let shown: [Client] = world.clients.filter { layout.y(.client($0.id)) != nil }
     return ScreenPart(
       "clients", layout.clientNamesRegion,
@@ -70,21 +80,23 @@ extension ClusterDrawing {
     ) { buffer in
       for client in shown {
         let row: Region = layout.labelRegion(.client(client.id))
-        scene.putLines(&buffer, [clientLabel(client, width: row.columns)], in: row)
+        scene.putLines(&buffer, [clientLabel(client, diagram, width: row.columns)], in: row)
       }
     }
   }
 
-  private func replicaLabel(_ id: ReplicaID, _ layout: DiagramLayout, isDetailed: Bool)
-    -> ScreenPart
-  {
+  /// At a stop, only the logs say how far a replica has come.
+  private func replicaLabel(_ id: ReplicaID, _ layout: DiagramLayout) -> ScreenPart {
     let area: Region = layout.labelRegion(.replica(id))
-    return ScreenPart(isDetailed ? "\(id)" : "lane of \(id)", area, hitTest: { _ in .replica(id) })
-    {
+    return ScreenPart("\(id)", area, hitTest: { _ in .replica(id) }) {
+      let isUnusual: Bool = world.isCrashed(id) || world.isFaulty(id) || !world.members.contains(id)
       let label: [Span] =
-        isDetailed
+        !scene.followsScript
         ? DiagramDrawing(scene: scene).laneLabel(of: id, scene.focusedSequence, width: area.columns)
-        : [scene.title(id, width: area.columns)]
+        : [
+          isUnusual
+            ? scene.title(id, width: area.columns) : scene.markedName(id, width: area.columns)
+        ]
       scene.putLines(&$0, [label], in: area)
     }
   }
@@ -107,8 +119,8 @@ extension ClusterDrawing {
     return ["has \(replies)", replies]
   }
 
-  private func clientLabel(_ client: Client, width: Int) -> [Span] {
-    let name: Span = scene.nameLabel(of: client.id)
+  /// Returns the wordings of what a client waits for or has received, longest first.
+  private func statuses(of client: Client) -> [[Span]] {
     let statuses: [[Span]]
     if let timer = pointedRetryTimer(of: client) {
       let countdown: String = scene.countdown(to: timer.due)
@@ -131,10 +143,29 @@ extension ClusterDrawing {
     } else {
       statuses = []
     }
-    // Where only one fits, what the client has received matters more than its view.
-    let view: Span = scene.viewLabel(of: client)
-    let labels: [[Span]] = statuses.flatMap { [[name, view] + $0, [name] + $0] }
-    let label: [Span] = firstFitting(width, labels + [[name, view], [name]])
-    return label.highlighted(if: scene.highlights.includes(node: .client(client.id)))
+    return statuses
+  }
+
+  private func clientLabel(_ client: Client, _ diagram: MessageDiagram, width: Int) -> [Span] {
+    let isHighlighted: Bool = scene.highlights.includes(node: .client(client.id))
+    let statuses: [[Span]] = statuses(of: client).map { $0.highlighted(if: isHighlighted) }
+    let name: Span = scene.nameLabel(of: client.id).highlighted(if: isHighlighted)
+    let shortName: Span = Span("\(client.id)", name.style)
+    guard scene.followsScript else {
+      // Where only one fits, what the client has received matters more than its view.
+      let view: Span = scene.viewLabel(of: client)
+      let labels: [[Span]] = statuses.flatMap { [[name, view] + $0, [name] + $0] }
+      return firstFitting(width, labels + [[name, view], [shortName]])
+    }
+    let letters: [[Span]] = [width, name.columns + 2].map {
+      [shortName]
+        + DiagramDrawing(scene: scene).requestLetter(of: client.id, in: diagram, width: $0)
+    }
+    let isPointedAt: Bool = scene.pointedItems.includes(node: .client(client.id))
+    guard isPointedAt || hasAcceptedWrongResult(client) else { return letters[0] }
+    let labels: [[Span]] = statuses.flatMap { status in
+      (letters + [[shortName]]).map { $0 + [" "] + status }
+    }
+    return firstFitting(width, labels + [letters[0]])
   }
 }

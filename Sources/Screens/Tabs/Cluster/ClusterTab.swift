@@ -6,17 +6,13 @@ internal import Simulation
 
 /// The Cluster tab: every replica with its phases and its log.
 struct ClusterTab: TabDefinition {
-  /// The scroll position in a replica's log, if the user has scrolled one; nil if every log shows
-  /// its newest lines.
-  var logScroll: LogScrollPosition?
-
   static let title = "Cluster"
   static let shortDescription = "each replica's log, votes, timer and messages"
 
   static let keys: [KeyBinding] = [
     keyBinding(
       [.character("/")], "/", ClusterAction.swapDiagram, "swap",
-      "show the diagram, the cards or, on a large screen, the network below the logs"
+      "switch between the diagram and taller logs"
     ).allowedToBeUnbound,
     keyBinding(
       [.character("\\"), .wordRight], "\\ Alt-→", ClusterAction.moveInLog(1), "seq",
@@ -36,27 +32,26 @@ struct ClusterTab: TabDefinition {
   func selection(in scene: Scene) -> SelectedItem { scene.selectedReplicaOrMessage }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    ClusterDrawing(scene: scene, logScroll: logScroll).parts(bodyLayout)
+    ClusterDrawing(scene: scene).parts(bodyLayout)
   }
 
   static func legend(_ scene: Scene) -> [LegendSection] {
     ClusterDrawing(scene: scene).legend
   }
 
-  /// Returns the kinds of data that this tab needs from a scan of the history.
-  func requiredHistoryData(on display: Display) -> [HistoryLookup] {
-    display.isZoomed ? [.costs] : []
-  }
-
   mutating func handleEscape(_ context: inout ActionContext) -> Bool {
-    context.cursor.focus == .replicas && context.cursor.sequence.take() != nil
+    guard context.cursor.focus == .replicas else { return false }
+    if context.cursor.sequence.take() != nil { return true }
+    guard context.scene.showsFactsOfSelection else { return false }
+    context.cursor.showsReplicaFacts = false
+    return true
   }
 
   mutating func refresh(_ context: inout ActionContext) {
-    guard let scroll = logScroll else { return }
-    let history: History = context.history
-    if (scroll.step, scroll.branchID) != (history.step, history.branches[history.branch].id) {
-      logScroll = nil
+    if context.cursor.tab == .cluster {
+      context.display.isZoomed = false
+    } else {
+      context.cursor.showsReplicaFacts = false
     }
   }
 
@@ -205,7 +200,7 @@ extension ClusterDrawing {
           (Span.symbol(word: "v1"), "after a phase: reached in view 1, which the replica has left"),
           (
             Span("text", .plain.underline),
-            "underlined, or coloured under events: changed by the last step"
+            "underlined: changed by the last step"
           ),
         ]),
       LegendSection(
@@ -222,23 +217,6 @@ extension ClusterDrawing {
           ),
           (Span.symbol(glyphs.faulty, .fault), "is or was Byzantine, or has lost its disk"),
           (Span.symbol(word: "R3'"), "a second copy of R3 with the same key, started by :twin"),
-        ]),
-      LegendSection(
-        title: "Symbols in a replica's events",
-        lines: [
-          (Span.symbol(word: text(glyphs.sent) + text(glyphs.incoming)), "sent, received"),
-          (Span.symbol(glyphs.notEqualSign), "a vote for another request"),
-          (Span.symbol(word: "x5"), "the same message or timer, five times recently"),
-          (
-            Span.symbol(glyphs.delivery.rejected, .fault),
-            "rejected; the next line gives the reason"
-          ),
-          (Span.symbol(glyphs.delivery.accepted, .success), "accepted (shown when zoomed)"),
-          (
-            Span.symbol(glyphs.delivery.stored),
-            "buffered, or a vote for another request (shown when zoomed)"
-          ),
-          (Span.symbol(glyphs.delivery.notNeeded), "not needed (shown when zoomed)"),
         ]),
     ] + scene.optimisationLegend
   }

@@ -144,7 +144,8 @@ struct CompareDrawing: Drawing {
     let width: Int = size.columns / replicasPerRow
     let replicaLabels: [[Span]] = world.machines.map { id in
       let title: Span = scene.title(id, width: world.isCrashed(id) ? width - 1 : min(5, width - 1))
-      let name: Span = id == scene.replica ? Span(title.text, title.style.reverse) : title
+      let name: Span =
+        id == scene.replica && !scene.followsScript ? Span(title.text, title.style.reverse) : title
       let paddedName: [Span] = [name, Span("".leftAligned(max(5 - name.columns, 1)))]
       let phaseLabel: [Span] = scene.phaseLine(n, at: id, width: 14)
       let sequenceAndPhaseLabels: [[Span]] = ["seq \(n.number) ", "\(n.number) ", ""].filter {

@@ -22,9 +22,11 @@ struct DiagramLayout {
   ) {
     let clients: [Principal] = diagram.clients
     let replicaCount: Int = diagram.nodes.count - clients.count
-    let (top, body): (Region, Region) = region.split(
-      top: region.rows > min(clientRows, 1) + replicaCount || nameWidth > 6 ? 1 : 0)
-    headingRegion = top.inset(left: nameWidth)
+    let hasHeadingRow: Bool = region.rows > min(clientRows, 1) + replicaCount
+    let body: Region = region.inset(top: hasHeadingRow ? 1 : 0)
+    // Without a row of their own, the headings stand on the first lane, unless the diagram is tiny.
+    headingRegion = region.split(top: hasHeadingRow || nameWidth > 6 ? 1 : 0).top.inset(
+      left: nameWidth)
     (namesRegion, plotRegion) = body.split(left: nameWidth)
     let lastClientRow: Int = max(min(clientRows, body.rows - replicaCount) - 1, 0)
     // If the name column is wide enough, leave one extra row at the bottom for a caption.

@@ -19,8 +19,7 @@ struct DiagramDrawing: Drawing {
     let area: Region = region.inset(left: 1, right: 1, bottom: 1)
     let diagram: MessageDiagram = shownDiagram
     return fitted(
-      diagram, in: area, clientRows: clientRowCount(diagram),
-      nameWidth: area.columns < 70 ? 7 : Self.laneLabelWidth)
+      diagram, in: area, clientRows: clientRowCount(diagram))
   }
 
   func screenPart(_ name: String, _ region: Region) -> ScreenPart {
@@ -38,7 +37,8 @@ struct DiagramDrawing: Drawing {
       // the bottom row if that row is free, and otherwise in the caption.
       let plot: Region = layout.plotRegion
       let lastTimelineY: Int = layout.nodes.compactMap(layout.y).max() ?? plot.y
-      let costTexts: [String] = requestCostSummaries(diagram)
+      let showsCost: Bool = !scene.followsScript || scene.pointedItems.includes(.cluster(.cost))
+      let costTexts: [String] = showsCost ? requestCostSummaries(diagram) : []
       let costStyle: Style = Style.label.highlighted(if: scene.highlights.includes(.cluster(.cost)))
       let hasFreeRow: Bool = lastTimelineY < plot.endY - 1
       if hasFreeRow, !costTexts.isEmpty {
@@ -85,13 +85,17 @@ struct DiagramDrawing: Drawing {
       }
     for node in layout.nodes {
       let area: Region = layout.labelRegion(node)
-      if case .replica(let id) = node {
-        scene.putLines(&buffer, [laneLabel(of: id, n, width: area.columns)], in: area)
-      } else {
-        let name: Span = Span("\(node)", Style(.client, .bold))
-        scene.putLines(
-          &buffer, [[name.highlighted(if: scene.highlights.includes(node: node))]], in: area)
-      }
+      let label: [Span] =
+        switch node {
+        case .replica(let id): laneLabel(of: id, n, width: area.columns)
+        case .client(let id):
+          [
+            Span("\(id)", Style(.client, .bold)).highlighted(
+              if: scene.highlights.includes(node: node))
+          ]
+            + requestLetter(of: id, in: diagram, width: area.columns)
+        }
+      scene.putLines(&buffer, [label], in: area)
     }
     drawPlot(&buffer, diagram, layout)
   }

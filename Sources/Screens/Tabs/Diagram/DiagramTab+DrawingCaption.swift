@@ -14,6 +14,9 @@ extension DiagramDrawing {
   )
     -> [Span]
   {
+    guard scene.shownParts.legend else {
+      return Array(omissions(diagram, layout).joined(separator: ["   "]))
+    }
     let isTitleLast: Bool =
       prefersLegend && world.lastSequence.number <= max(diagram.digests.count, 1)
     var captionParts: [[Span]] = [[Span(formatter.title(of: diagram), .plain.bold)]]
@@ -40,21 +43,7 @@ extension DiagramDrawing {
     if let transfer = stateTransferText(diagram) {
       captionParts.append([Span(transfer, Style(.maintenanceMessage))])
     }
-    if showsOnlySelectedReplicaVotes {
-      captionParts.append([Span("only votes to or from \(voter)", .muted)])
-    }
-    let hiddenClientCount: Int = diagram.clients.count { layout.y($0) == nil }
-    let hiddenReplicaCount: Int = diagram.nodes.count - layout.nodes.count - hiddenClientCount
-    if hiddenClientCount > 0 {
-      captionParts.append([Span(pluralised(hiddenClientCount, "more client"), .muted)])
-    }
-    if hiddenReplicaCount > 0 {
-      captionParts.append([
-        Span(
-          "\(hiddenReplicaCount) more replicas: \(scene.keyLabel(.nextPane)) selects",
-          .muted)
-      ])
-    }
+    captionParts += omissions(diagram, layout)
     let replies: [Reply] = diagram.arrows.compactMap {
       if case .reply(let reply) = $0.message { reply } else { nil }
     }
@@ -112,12 +101,31 @@ extension DiagramDrawing {
         kinds.uniqued().map { Span($0.rawValue.lowercased() + " ", Style(Role($0))) })
     }
     if isTitleLast { captionParts.append(captionParts.removeFirst()) }
-    return firstFitting(
-      width,
-      (1...captionParts.count).reversed().map {
-        Array(captionParts.prefix($0).joined(separator: ["   "]))
-      }
-    )
+    let lines: [[Span]] = (1...captionParts.count).reversed().map {
+      Array(captionParts.prefix($0).joined(separator: ["   "]))
+    }
+    return firstFitting(width, lines)
+  }
+
+  /// Says what the diagram leaves out, which a stop without a legend must say too.
+  private func omissions(_ diagram: MessageDiagram, _ layout: DiagramLayout) -> [[Span]] {
+    var remarks: [[Span]] = []
+    if showsOnlySelectedReplicaVotes {
+      remarks.append([Span("only votes to or from \(voter)", .muted)])
+    }
+    let hiddenClientCount: Int = diagram.clients.count { layout.y($0) == nil }
+    let hiddenReplicaCount: Int = diagram.nodes.count - layout.nodes.count - hiddenClientCount
+    if hiddenClientCount > 0 {
+      remarks.append([Span(pluralised(hiddenClientCount, "more client"), .muted)])
+    }
+    if hiddenReplicaCount > 0 {
+      remarks.append([
+        Span(
+          "\(hiddenReplicaCount) more replicas: \(scene.keyLabel(.nextPane)) selects",
+          .muted)
+      ])
+    }
+    return remarks
   }
 
   /// Says who votes falsely and who does not count that, if the diagram has no other conflict.

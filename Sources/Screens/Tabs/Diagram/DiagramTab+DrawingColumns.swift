@@ -10,9 +10,14 @@ extension DiagramDrawing {
   typealias Content = MessageDiagram.Column.Content
 
   /// Folds a diagram until it fits, and lays it out.
-  func fitted(_ whole: MessageDiagram, in region: Region, clientRows: Int, nameWidth: Int)
+  func fitted(_ unfolded: MessageDiagram, in region: Region, clientRows: Int)
     -> (MessageDiagram, DiagramLayout)
   {
+    var whole: MessageDiagram = unfolded
+    if scene.followsScript, let outline = scene.lessonOutline {
+      whole.removeEmptyColumns(for: outline.unusedPhases)
+    }
+    let nameWidth: Int = region.columns < 70 ? Self.shortLabelWidth : Self.laneLabelWidth
     var layout: DiagramLayout = DiagramLayout(
       region, whole, clientRows: clientRows, nameWidth: nameWidth, selected: scene.replica)
     guard display.diagramAxis == .phases else { return (whole, layout) }
@@ -82,8 +87,8 @@ extension DiagramDrawing {
       if outage.start != nil { crashes.append(start) }
     }
     if display.diagramAxis == .phases { drawGaps(&buffer, diagram, layout, rows: rows) }
-    if layout.headingRegion.rows > 0 { drawHeadings(&buffer, diagram, layout) }
     drawArrows(&buffer, diagram, layout)
+    if layout.headingRegion.rows > 0 { drawHeadings(&buffer, diagram, layout) }
     for position in crashes { buffer.put([.symbol(glyphs.crashed, .fault)], at: position) }
   }
 
@@ -109,7 +114,14 @@ extension DiagramDrawing {
   private func drawHeadings(
     _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) {
-    let names: [String] = self.headings(of: diagram, width: layout.plotRegion.columns)
+    var names: [String] = self.headings(of: diagram, width: layout.plotRegion.columns)
+    if scene.followsScript {
+      // A stop names a phase once it has begun.
+      let lastBegun: Int = diagram.arrows.compactMap(diagram.column).max() ?? 0
+      for index in names.indices where index > lastBegun && diagram.columns[index].kind != nil {
+        names[index] = ""
+      }
+    }
     let highlightedColumns: [Int] = diagram.arrows.filter(scene.highlights.includes).compactMap {
       diagram.column(of: $0)
     }

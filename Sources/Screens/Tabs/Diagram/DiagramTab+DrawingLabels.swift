@@ -10,7 +10,24 @@ internal import Simulation
 extension DiagramDrawing {
   /// The room for a name, the longest phase and a gap.
   static let laneLabelWidth: Int = 18
+  /// The room for a name alone, on a narrow screen.
+  static let shortLabelWidth: Int = 8
   private static let nameWidth: Int = 5
+
+  /// Returns what follows a client's name at a stop: the letter of its request, once it has one.
+  func requestLetter(of id: ClientID, in diagram: MessageDiagram, width: Int) -> [Span] {
+    guard scene.followsScript else { return [] }
+    let drawn: [Request] = diagram.arrows.compactMap {
+      if case .request(let request) = $0.message, request.client == id { request } else { nil }
+    }
+    guard let request = drawn.last ?? world.clients[id.index].outstandingRequest,
+      let digest = world.proposedDigest(of: request)
+    else { return [] }
+    let gap: Span = Span.blank(max(Self.nameWidth - id.description.columns, 0) + 1)
+    return firstFitting(
+      width - id.description.columns,
+      [true, false].map { [gap, scene.colouredLetter(digest, padded: $0)] } + [[]])
+  }
 
   /// Returns a replica's name and one fact; `n` is nil in the diagram of a view change.
   func laneLabel(of id: ReplicaID, _ n: SequenceNumber?, width: Int) -> [Span] {
@@ -33,13 +50,21 @@ extension DiagramDrawing {
     if pointed.includes(.sequence(sequence), of: id) {
       return phase(of: id, sequence, width: width)
     }
+    if pointed.includes(.timers, of: id), let timer = scene.viewChangeTimer(of: id) {
+      return [Span("timer " + scene.countdown(to: timer.due), Style(.maintenanceMessage))]
+        .highlighted(if: scene.highlights.includes(.timers, of: id))
+    }
     return pointed.includes(.view, of: id) ? [scene.viewLabel(id, width: width)] : nil
   }
 
   private func currentFact(of id: ReplicaID, _ n: SequenceNumber?, width: Int) -> [Span] {
-    guard let n, world.summary(of: id).isActive else { return [scene.viewLabel(id, width: width)] }
+    guard let n, world.summary(of: id).isActive else {
+      return scene.shownParts.views ? [scene.viewLabel(id, width: width)] : []
+    }
     if world.pbftReplica(id)?.transfer != nil { return [Span("catching up", Style(.notice))] }
-    if world.progress(of: n, at: id).phase == nil, let timer = scene.viewChangeTimer(of: id) {
+    if world.progress(of: n, at: id).phase == nil, scene.shownParts.timer(of: id),
+      let timer = scene.viewChangeTimer(of: id)
+    {
       return [Span("timer " + scene.countdown(to: timer.due), Style(.maintenanceMessage))]
     }
     return phase(of: id, n, width: width)

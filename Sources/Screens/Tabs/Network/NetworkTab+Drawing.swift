@@ -94,7 +94,8 @@ struct NetworkDrawing: Drawing {
     case .replica(let id):
       let width: Int = region.columns - 2
       let timerBarSpan: Span =
-        scene.omitsDetails ? "" : scene.timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
+        scene.omitsDetails || !scene.shownParts.timer(of: id)
+        ? "" : scene.timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
       // In a short replica box, a running timer replaces the view label in the bottom border, if
       // the timer fits. During a view change, the view label stays.
       let timerFooterCandidates: [[Span]] =
@@ -105,7 +106,10 @@ struct NetworkDrawing: Drawing {
         footer: scene.omitsDetails
           ? []
           : firstFitting(
-            width, timerFooterCandidates + [[scene.viewLabel(id, width: width)], []])
+            width,
+            timerFooterCandidates + [
+              scene.shownParts.views ? [scene.viewLabel(id, width: width)] : [], [],
+            ])
       ) { buffer, inside in
         let lines: [[Span]] =
           boxLines(id, n, width: width) + [
@@ -123,7 +127,7 @@ struct NetworkDrawing: Drawing {
   ) {
     guard row.rows > 0 else { return }
     if selectedLink == nil, selectedMessage == nil,
-      scene.omitsDetails || !pointedClientLines.isEmpty
+      !scene.shownParts.legend || !pointedClientLines.isEmpty
     {
       return scene.putLines(
         &buffer, [Array(pointedClientLines.joined(separator: ["   "]))], in: row)
@@ -135,10 +139,7 @@ struct NetworkDrawing: Drawing {
     var captionTexts: [String] =
       picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)", "Traffic of \($0)"] } ?? []
     var shortcuts: [(Action, String)] =
-      scene.tab != .network
-      ? scene.tab != .cluster
-        ? [] : [(.onTab(ClusterAction.swapDiagram), "diagram")]
-      : (captionTexts.isEmpty ? [] : [(.nextPane, "next replica")]) + [
+      (captionTexts.isEmpty ? [] : [(.nextPane, "next replica")]) + [
         (.down, "select a message"), (.onTab(NetworkAction.moveLinkSelection(1)), "select a link"),
       ]
     if let pair = selectedLink {

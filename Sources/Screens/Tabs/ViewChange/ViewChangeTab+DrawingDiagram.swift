@@ -25,8 +25,7 @@ extension ViewChangeDrawing {
     guard catalogue.diagramSubjects.contains(.viewChange(table.view)) else { return [] }
     let (caption, area): (Region, Region) = region.inset(horizontally: 1).split(bottom: 1)
     let (diagram, layout): (MessageDiagram, DiagramLayout) = drawing.fitted(
-      catalogue.diagram(of: .viewChange(table.view), in: world), in: area, clientRows: 0,
-      nameWidth: DiagramDrawing.laneLabelWidth)
+      catalogue.diagram(of: .viewChange(table.view), in: world), in: area, clientRows: 0)
     return [
       ScreenPart(
         "diagram", region, hitTest: { target(drawing.target(at: $0, diagram, layout), in: table) }

@@ -11,6 +11,7 @@ struct ReplicaStateDrawing: StateDrawing {
   let scene: Scene
   let id: ReplicaID
 
+  private static let maxLogEntries: Int = 12
   private static let maxKeysPerCopy: Int = 8
   private static let maxColumnsPerCopy: Int = 46
 
@@ -38,7 +39,7 @@ struct ReplicaStateDrawing: StateDrawing {
         ]
       } ?? []
     return [StateSection(nil, summary)] + serviceSections(world.state(of: id))
-      + [StateSection("Disk", diskContents, placeholder: "nothing yet")]
+      + progressSections(world) + [StateSection("Disk", diskContents, placeholder: "nothing yet")]
   }
 
   /// The key-value store and the last reply to each client.
@@ -53,6 +54,34 @@ struct ReplicaStateDrawing: StateDrawing {
           entry.storedReplies.map { line("\(client)/\($0.timestamp.number)", $0.result) }
         }, placeholder: "none yet"),
     ]
+  }
+
+  /// The timers and links, and the latest entries of the log with their votes.
+  private func progressSections(_ world: World) -> [StateSection] {
+    let timers = world.pendingTimers.filter { $0.owner == .replica(id) && !$0.isTwin }.map {
+      line($0.name.keyword, "expires at \($0.due.roundedSecondsText) s")
+    }
+    let links = NetworkSummary(world).faultLabels(of: id).prefix(1).map { line("links", $0) }
+    let timeout = line("timeout", world.currentTimeout(of: id).text)
+    return [
+      StateSection("Timers and links", [timeout] + timers + links),
+      StateSection("Log", logLines(world), placeholder: "empty"),
+    ]
+  }
+
+  private func logLines(_ world: World) -> [[Span]] {
+    let summary = world.summary(of: id)
+    let last = max(summary.lastLoggedSequence, summary.lastExecuted).number
+    let discarded = summary.watermarks?.lowerBound.number ?? 0
+    return stride(from: max(discarded, last - Self.maxLogEntries) + 1, through: last, by: 1).map {
+      let progress = world.progress(of: SequenceNumber($0), at: id)
+      let request = progress.digest.map { scene.requestLabel($0) + " " } ?? ""
+      let detail =
+        progress.votes.map { "\($0.receivedCount) of \($0.requiredCount) \($0.kind.pluralName)" }
+        ?? formatter.phaseDetailText(progress)
+      let phase = scene.phaseLabel(progress, width: .max).text
+      return line(progress.sequence.label, request + phase + (detail.map { "; " + $0 } ?? ""))
+    }
   }
 
   func sections(in world: World) -> [StateSection] {
@@ -77,7 +106,8 @@ struct ReplicaStateDrawing: StateDrawing {
         StateSection(
           "Pending requests",
           replica.waitingRequests.map { line("\($0.request)", $0.request.operation.text) },
-          placeholder: "none"),
+          placeholder: "none")
+      ] + progressSections(world) + [
         StateSection("Disk", diskLines(world)),
         StateSection("Messages per request", messageCountLines(world)),
       ]

@@ -11,6 +11,8 @@ struct StateWindow: ScrollingWindow {
   var showsSelectedReplica: Bool { namedClient == nil }
   let showsCurrentStep: Bool = true
 
+  private static let eventCount: Int = 20
+
   private func node(in scene: Scene) -> Principal {
     (namedClient ?? scene.cursor.client).map(Principal.client) ?? .replica(scene.replica)
   }
@@ -22,7 +24,13 @@ struct StateWindow: ScrollingWindow {
   func requiredHistoryData(in scene: Scene) -> [HistoryLookup] { [.costs] }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
-    scene.stateLines(of: node(in: scene))
+    let node: Principal = node(in: scene)
+    guard case .replica(let id) = node else { return scene.stateLines(of: node) }
+    let events: [[Span]] = scene.recentEvents(at: id, atMost: Self.eventCount).reversed().map {
+      [Span($0.time.roundedSecondsText + " s  ", .muted), Span($0.texts[0], $0.style)]
+    }
+    let section: StateSection = StateSection("Recent events", events, placeholder: "none yet")
+    return scene.stateLines(of: node) + section.lines(since: section)
   }
 }
 
