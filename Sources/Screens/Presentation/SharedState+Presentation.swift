@@ -17,14 +17,12 @@ extension SharedState {
     guard let stops = lesson?.reachedStops else { return nil }
     if let currentLessonAnswer { return currentLessonAnswer.lessonStop }
     let history = history
-    // If several stops share the current step, prefer the one that was visited last.
-    if let visited = presentation.visitedStop, stops.indices.contains(visited),
-      stops[visited].step == history.step, stops[visited].isOnCurrentBranch(of: history)
-    {
-      return visited
-    }
-    let passed = stops.indices.filter {
+    var passed = stops.indices.filter {
       stops[$0].step <= history.step && stops[$0].isOnCurrentBranch(of: history)
+    }
+    // A lesson that goes back in time has several stops at a step, and later steps at earlier stops.
+    if let visited = presentation.visitedStop, passed.contains(visited) {
+      passed = [visited] + passed.filter { $0 > visited && stops[$0].step > stops[visited].step }
     }
     return passed.max { (stops[$0].step, $0) < (stops[$1].step, $1) }
   }
