@@ -99,7 +99,7 @@ package enum ScreenCommand: Hashable, Sendable {
       "pace", .name("pace", among: speedLabels), help: "set the running speed", example: "pace x2",
       as: Self.setSpeed),
     record(.faster, "run faster"), record(.slower, "run slower"),
-    record(.zoom, "zoom in on the selected pane, or back out"),
+    record(.zoom, "zoom in on the tab, or back out; on the Cluster tab, open the state window"),
     record(.ascii, "draw with ASCII characters only", example: "on"),
     record(.mouse, "use the mouse, or let the terminal select text", example: "off"),
     record(.motion, "animate messages and timers", example: "off"),

@@ -29,7 +29,7 @@ extension ProgramInTerminal {
       try tmux.press("O")
       try await tmux.waitForText("space play")
       try tmux.press("PageDown", "PageDown")
-      try await tmux.waitForText("2/10 alice's REQUEST is lost")
+      try await tmux.waitForText("alice's REQUEST is lost")
     }
   }
 }

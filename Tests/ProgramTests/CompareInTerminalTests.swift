@@ -16,7 +16,7 @@ extension ProgramInTerminal {
       for stop in 1...7 {
         try runningProgram.press(.character(" "), "Space")
         let screen = try await runningProgram.waitUntilScreenMatches()
-        #expect(screen.contains(" \(stop)/7 "))
+        #expect(screen.contains(" \(stop) of 7"))
         #expect(screen.contains("─ VR") && screen.contains("─ Multi-Paxos"))
         if screen.contains("VIOLATED agreement") { violationScreenCount += 1 }
       }

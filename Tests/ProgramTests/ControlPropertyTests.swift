@@ -79,7 +79,8 @@ import Testing
           && new.isRunning == (new.world.nextEvent != nil) && old.lesson?.taskStopIndex == nil
       case "play": new.presentation.answer?.index == 0
       case "next" where old.hasSolvedTask && old.presentation.answer == nil: effect != .none
-      case "next": stop(of: new) != stop(of: old) || new.history.step != old.history.step
+      case "start": old.isFollowingScript && !new.isFollowingScript && !new.isRunning
+      case "next", "begin": stop(of: new) != stop(of: old) || new.history.step != old.history.step
       default: new.history.step == old.history.step && new.isRunning == old.isRunning
       }
     return isRight ? nil : "Space does not do what the footer says: \(label ?? "nothing")"

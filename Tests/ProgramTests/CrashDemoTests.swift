@@ -9,7 +9,7 @@ import TmuxSupport
 extension ProgramInTerminal {
   @Suite struct `Stepping through the primary-crash demo` {
     @Test(arguments: Sweep.sample([(80, 24), (100, 28), (160, 45)]))
-    func `the replica panes match the simulation while stepping through the primary-crash demo`(
+    func `the logs match the simulation while stepping through the primary-crash demo`(
       columns: Int, rows: Int
     ) async throws {
       var runningProgram = try await MirroredTerminal.launch(
@@ -18,9 +18,9 @@ extension ProgramInTerminal {
       // Each press of Space runs the simulation until the lesson next waits for the user.
       while !runningProgram.hasExecuted(3, at: 2, in: 1) {
         try runningProgram.press(.character(" "), "Space")
-        if runningProgram.model.tab != .cluster { try runningProgram.type("C") }
-        runningProgram.expectLogsMatchReplicas(try await runningProgram.waitUntilScreenMatches())
+        try await runningProgram.waitUntilScreenMatches()
       }
+      if runningProgram.model.tab != .cluster { try runningProgram.type("C") }
       let lastStep = runningProgram.model.history.step
       #expect(lastStep > 100)
       try runningProgram.press(.home, "Home")
@@ -55,7 +55,10 @@ extension MirroredTerminal {
     let columns = heading.matches(of: #/\d+/#).map {
       (n: SequenceNumber(Int($0.output) ?? 0), x: column(of: $0.range.lowerBound, in: heading))
     }
-    let marks: [Phase: Substring] = [.prePrepared: "−", .prepared: "=", .committed: "≡"]
+    let marks: [Phase: [Substring]] = [
+      .prePrepared: ["−", "pre-prep"], .prepared: ["=", "prepared"],
+      .committed: ["≡", "committed"],
+    ]
     for replica in model.world.replicas {
       let context = "\(replica.id) at step \(model.history.step)\n\(screen)"
       let lines = rows.drop { !$0.hasPrefix(" \(replica.id) ") }.prefix(2)
@@ -65,15 +68,15 @@ extension MirroredTerminal {
       let low = "h=\(replica.lowWatermark.number)"
       let high = "H=\(replica.highWatermark.number)"
       #expect(lines.contains { $0.contains(low) && $0.contains(high) }, "\(context)")
-      let cells = log.matches(of: #/[A-G] ?([−=≡✓])/#)
+      let cells = log.matches(of: #/[A-G] ?([−=≡✓]|pre-prep|prepared|committed|executed)/#)
       let hasEntries =
         replica.lastExecuted > .zero || replica.log.slots.contains { $0.prePrepare != nil }
       #expect(cells.isEmpty != hasEntries, "\(context)")
       for cell in cells {
-        let x = column(of: cell.range.lowerBound, in: log) + 1
+        let x = column(of: cell.range.lowerBound, in: log) + cell.output.0.count / 2
         let n = columns.min { abs($0.x - x) < abs($1.x - x) }?.n ?? .zero
-        let expected = n <= replica.lastExecuted ? "✓" : marks[replica.phase(of: n)]
-        #expect(cell.output.1 == expected, "\(n) at \(context)")
+        let expected = n <= replica.lastExecuted ? ["✓", "executed"] : marks[replica.phase(of: n)]
+        #expect(expected?.contains(cell.output.1) == true, "\(n) at \(context)")
       }
     }
   }

@@ -9,13 +9,13 @@ import Testing
 @testable import Screens
 
 @Suite struct `Exercises that can be solved from the screen` {
-  /// Opens an exercise, and presses Space to start its task.
+  /// Opens an exercise, and presses Space for its task, and again for its goals.
   private func exercise(_ number: Int) throws -> HeadlessProgram {
     var program = try HeadlessProgram()
     let exercises = program.model.scenarioLibrary.demos.filter { $0.kind == .exercise }
     try #require(exercises.count == 26)
     program.command("open \"\(exercises[number - 1].path)\"")
-    program.type(" ")
+    program.type("  ")
     try #require(program.model.hasUnsolvedExercise)
     return program
   }
@@ -26,11 +26,13 @@ import Testing
   {
     var program = try exercise(number)
     let assignment = try #require(program.model.limitedAssignment)
-    program.expect(assignment.text, "Limits: ", "goals within 60 s of your last command")
     for goal in assignment.goals {
-      let row = "▌     · \(goal.text ?? "") (\(pluralised(goal.points, "point")))"
+      let row = "▌ · \(goal.text ?? "") (\(pluralised(goal.points, "point")))"
       #expect(program.screen.text.split(separator: "\n").contains(row[...]), "\(row)")
     }
+    #expect(program.screen.text.contains("────"), "the diagram stays")
+    program.press(.backspace)
+    program.expect(assignment.text, "Limits: ", "goals within 60 s of your last command")
     if let limit = assignment.maxCommands { program.expect("Limits: \(limit) command") }
     if assignment.namesCommands {
       program.expect("only " + assignment.allowedCommands.joinedAsList())
@@ -52,7 +54,7 @@ import Testing
 
     for hint in assignment.hints {
       program.type(":hint\n")
-      program.expect(hint, assignment.text)
+      program.expect(hint)
       var trial = program
       for line in Self.commands(in: hint) {
         trial.type(line + "\n")

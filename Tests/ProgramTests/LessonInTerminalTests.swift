@@ -26,10 +26,10 @@ extension ProgramInTerminal {
       let tmux = try Tmux()
       for (name, stopCount) in lessons {
         try tmux.runProgram("--no-journal \(name)")
-        try await tmux.waitForText("Press space to begin")
+        try await tmux.waitForText("space begin")
         for stop in 1...stopCount {
           try tmux.press(key)
-          try await tmux.waitForText(" \(stop)/\(stopCount) ")
+          try await tmux.waitForText(" \(stop) of \(stopCount)")
         }
         try tmux.press("q")
         try await tmux.expectExit(status: 0)
@@ -59,26 +59,26 @@ extension ProgramInTerminal {
         atPath: tmux.stateHome, withIntermediateDirectories: true)
       try (scenario + "\n").write(toFile: path, atomically: true, encoding: .utf8)
       try tmux.runProgram("'\(path)'")
-      try await tmux.waitForText("Press space to begin")
+      try await tmux.waitForText("space begin")
       try tmux.press("Space")
       try await tmux.waitForText("[R0]   [R1]")
       try tmux.press("1")
       try await tmux.waitForText("✓ Answer: R1")
       try tmux.press("Space")
-      try await tmux.waitForText("3/4 Crash R2.")
+      try await tmux.waitForText("Crash R2.")
       try tmux.press("2", "c")
       try await tmux.waitForText("solved; press space for the lesson's next stop")
       try tmux.press("Space")
-      try await tmux.waitForText("4/4 The end.")
+      try await tmux.waitForText("The end.")
     }
 
     @Test func `the notes command prints presenter notes for the running lesson`() async throws {
       let tmux = try Tmux()
       try tmux.runProgram("10-computing-set-o")
-      try await tmux.waitForText("Press space to begin")
+      try await tmux.waitForText("space begin")
       for stop in 1...4 {
         try tmux.press("Space")
-        try await tmux.waitForText(" \(stop)/13 ")
+        try await tmux.waitForText(" \(stop) of 13")
       }
       let notes = try runShell(
         "XDG_STATE_HOME='\(tmux.stateHome)' '\(builtProgramPath("pbftscope"))' notes --once"

@@ -27,6 +27,7 @@ extension ProgramInTerminal {
       for _ in 0..<5 { try runningProgram.press(.left, "Left") }
       try runningProgram.type("C2c")
       try runningProgram.press(.right, "Right")
+      try runningProgram.press(.escape, "Escape")
       try await runningProgram.waitUntilScreenMatches()
       let path = try runningProgram.scratchFile("session.pbft")
 

@@ -12,6 +12,8 @@ extension ProgramInTerminal {
       var runningProgram = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: 80, rows: 24)
       for _ in 0..<3 { try runningProgram.press(.character(" "), "Space") }
+      // A stop has no time bar.
+      try runningProgram.press(.left, "Left")
       try await runningProgram.waitUntilScreenMatches()
       let lastStep = runningProgram.model.history.step
       #expect(lastStep > 20)

@@ -26,15 +26,14 @@ extension ProgramInTerminal {
       try await terminal.waitForText("open now")
       try terminal.press("Up", "Enter")
       try await terminal.waitForText("opened: ")
-      try await terminal.waitForText("0/12")
+      try await terminal.waitForText("space begin")
       try terminal.press("Space")
-      try await terminal.waitForText("1/12")
+      try await terminal.waitForText("1 of 12")
 
       try terminal.type("S")
       try await terminal.waitForText("Enter restarts this demo")
       try terminal.press("Enter")
-      try await terminal.waitForText("0/12")
-      try await terminal.waitForText("step 0/0")
+      try await terminal.waitForText("space begin")
       try terminal.type("n")
       try await terminal.waitForText("step 1/1")
 

@@ -73,6 +73,8 @@ extension ProgramInTerminal {
       async throws
     {
       var runningProgram = try await startCrashDemo(80, 24)
+      // A stop has no tab bar.
+      try runningProgram.press(.left, "Left")
       // The tab bar lists Compare only for scenarios with several simulations.
       for tab in Tab.allCases where tab != .compare {
         // A tab that is not in the bar is in the list behind "more…".

@@ -206,18 +206,6 @@ extension Replica {
     pendingReads.contains { RequestName($0.request) == name }
   }
 
-  /// The sequence numbers that the replica executed because others reported them as committed, in
-  /// DECIDED messages.
-  ///
-  /// The list covers at most the last `logSize` executed sequence numbers, all above the low
-  /// watermark.
-  package var sequencesReportedCommitted: [SequenceNumber] {
-    guard settings.forwardsDecisions else { return [] }
-    let firstSequence: Int = max(lowWatermark.number, lastExecuted.number - settings.logSize) + 1
-    return stride(from: firstSequence, through: lastExecuted.number, by: 1).map(SequenceNumber.init)
-      .filter(wasForwarded)
-  }
-
   /// The number that identifies the key that the replica currently uses to verify MACs.
   package var currentKeyNumber: Int { keyCounter % Authenticator.keyCount }
 }

@@ -84,8 +84,7 @@ struct PageData {
 
   mutating func add(_ frame: Frame, of model: Model, _ clusters: [ClusterRecording]) {
     let step: Int = frame.moment.step
-    let stepSummary: StepSummary = StepSummary(
-      model, isAtStop: frame.lessonStopIndex != nil || frame.isLast)
+    let stepSummary: StepSummary = StepSummary(model, isLast: frame.isLast)
     let clusterStates: [JSON] = zip(stepSummary.clusters, clusters).map { summary, cluster in
       let pointed: (index: Int, messageIDs: [Int])? = cluster.pointedDiagram(
         summary.highlights, at: step)

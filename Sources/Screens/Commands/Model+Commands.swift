@@ -112,8 +112,10 @@ extension Model {
       return .none
     case .log(let replica):
       select(replica)
+      returnToTab()
       // The events are at the end.
       window = StateWindow(scrollOffset: .max)
+      return .none
     case .theme(let name):
       (preferences.theme, preferences.themeFollowsTerminal) = (
         Themes.named(name) ?? preferences.theme, false

@@ -46,8 +46,7 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
     TabBarDrawing(scene: scene).screenPart(screen.tabBar, named: "pages"),
     footer.screenPart(screen.footer, named: "footer"),
   ]
-  let wantsTimeline: Bool = !scene.followsScript || scene.pointedItems.includes(.cluster(.branches))
-  if wantsTimeline, !screen.timeline.isEmpty, !textArea.coversTimeline {
+  if scene.shownParts.cluster(.branches), !screen.timeline.isEmpty, !textArea.coversTimeline {
     parts.append(TimelineRowDrawing(scene: scene).screenPart(screen.timeline, named: "timeline"))
   }
   if scene.showsTitle {

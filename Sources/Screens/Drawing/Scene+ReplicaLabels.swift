@@ -118,7 +118,7 @@ extension Scene {
     if let first = faultNames.first {
       // A fault has one name everywhere; where that does not fit, the symbol stands alone.
       let shortText: String = faultNames.count > 1 ? "\(faultNames.count) faults" : first
-      return [faultNames.joined(separator: ", "), shortText].map { $0.uppercased() }
+      return [faultNames.uniqued().joined(separator: ", "), shortText].map { $0.uppercased() }
     }
     if history.hasStoppedBeingByzantine(id) { return ["was Byzantine", "was faulty", "faulty"] }
     if world.isFaulty(id) { return ["faulty"] }

@@ -38,7 +38,6 @@ final class Scene: SharedState {
   private(set) lazy var formatter: EventFormatter = formatterForScreen
   private(set) lazy var inFlight: [Envelope] = world.inFlight
   private(set) lazy var pendingTimers: [PendingTimer] = world.pendingTimers
-  private(set) lazy var previousPendingTimers: [PendingTimer] = previousWorld.pendingTimers
   /// The faults of the network.
   private(set) lazy var network: NetworkSummary = NetworkSummary(world)
   private(set) lazy var linkConditions: [LinkCondition] = world.linkConditions
@@ -72,7 +71,8 @@ final class Scene: SharedState {
   }()
   /// The request that every tab and text is about.
   private(set) lazy var focus: RequestFocus = messageLog.focus(
-    in: world, chosen: chosenSequence, explained: openOutcome?.shown.outcome.explainedRequest)
+    in: world, chosen: chosenSequence,
+    explained: openOutcome?.shown.outcome.explainedRequest ?? pointedRequest)
   /// The text below the picture during a run, unless a round's sentence stands there.
   private(set) lazy var runStatus: RunStatusFormatter? = currentRunStatus
 
@@ -161,11 +161,6 @@ final class Scene: SharedState {
     case .viewChangeAck(let ack): return "\(ack.view) \(ack.subject)"
     case .newKey(let newKey): return "\(newKey.counter % Authenticator.keyCount)"
     }
-  }
-
-  /// Formats the seconds until an instant, such as `1.94`.
-  func remainingSecondsText(until instant: Instant) -> String {
-    Instant(microseconds: max(instant.microseconds - world.now.microseconds, 0)).roundedSecondsText
   }
 
   /// Draws as many lines as fit in a region, starting at the top.

@@ -16,7 +16,9 @@ struct ScreenLayout {
     let size = scene.display.size.isEmpty ? minimumScreenSize : scene.display.size
     let isBigMode = scene.display.isBigMode
     let hasTabBar = size.rows >= 22 && !isBigMode && !scene.followsScript
-    let hasTimeline = !isBigMode || scene.pointedItems.includes(.cluster(.branches))
+    // A screen that is merely small keeps the time bar in free play.
+    let isForAudience = scene.display.wantsBigMode || isBigMode && scene.followsScript
+    let hasTimeline = !isForAudience || scene.pointedItems.includes(.cluster(.branches))
     let (headerRow, underHeader) = Region(size: size).split(top: 1)
     let (tabRow, belowTabBar) = underHeader.split(top: hasTabBar ? 1 : 0)
     tabBar = tabRow

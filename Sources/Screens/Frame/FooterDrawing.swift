@@ -50,7 +50,9 @@ struct FooterDrawing: ClickableDrawing {
     let next: FooterHint? = model.spaceJob.map {
       FooterHint(.continueOrPause, key: scene.keyLabel(.continueOrPause), $0.footerLabel(in: scene))
     }
-    return [questionHint, next].compactMap(\.self)
+    let pause: FooterHint? =
+      scene.isRunning ? FooterHint(.runOrPause, key: scene.keyLabel(.runOrPause), "pause") : nil
+    return [questionHint, pause, next].compactMap(\.self)
   }
 
   /// Returns the most important hints that fit, from left to right.

@@ -254,7 +254,10 @@ struct HeaderDrawing: Drawing {
         ? " faulty \(faultCountText): \(riskText) " : " \(faultCountText) \(riskText) "
       return item(text, .faults, .alert)
     }
-    return item("faulty \(faultCountText)", .faults)
+    guard scene.followsScript, abbreviationLevel < 3, !scene.omits(.neededVotes),
+      let tolerated = faultTolerance.faultsTolerated
+    else { return item("faulty \(faultCountText)", .faults) }
+    return item("\(faultTolerance.faultyReplicaCount) faulty, \(tolerated) tolerated", .faults)
   }
 
   private func disabledRulesWarning(abbreviationLevel: Int) -> Span? {

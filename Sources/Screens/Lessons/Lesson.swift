@@ -29,7 +29,7 @@ package struct Lesson: Sendable {
   /// the lesson starts from the beginning.
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
-    outline = Lazy { LessonOutline(scenario) }
+    preview = Lazy { LessonPreview(scenario) }
     narrations = scenario.narrations(for: .screen)
     hasAnswers = scenario.statements.contains(where: \.isAnswer)
     hasText = narrations.contains { !$0.isEmpty }
@@ -96,7 +96,7 @@ package struct Lesson: Sendable {
   /// The index of the lesson stop that sets the graded task; nil if the lesson is not an exercise.
   let taskStopIndex: Int?
   let displaySettingsByStop: [LessonDisplaySettings]
-  let outline: Lazy<LessonOutline>
+  let preview: Lazy<LessonPreview>
   /// The warnings about the lines played so far.
   package internal(set) var warnings: [LineWarning] = []
   /// The errors of the commands that the simulation rejected, apart from `run until`.

@@ -51,7 +51,9 @@ struct LessonPanel {
     let limit: Int = Self.rowLimit(
       of: narration, hasDetails: !details.isEmpty, availableRows, scene)
     // ASCII terminals may be unable to highlight, so name the highlighted items if there is room.
-    if scene.glyphs.isASCII, drawing.textAfterAnswer == nil, !narration.text.isEmpty {
+    if scene.glyphs.isASCII, drawing.textAfterAnswer == nil,
+      scene.followsScript || !scene.isInGradedExercise
+    {
       let described: [[Span]] = lines(of: narration.text + drawing.highlightDescription)
       if described.count + details.count <= limit { text = described }
     }

@@ -89,6 +89,7 @@ extension Scene {
     case .sent(let pattern): countLabel(of: pattern)?.text
     case .message(let reference): (try? world.envelope(reference)).map(description)
     case .cluster(.cost): pluralised(world.copiesSent, "message")
+    case .cluster(.branches): "branch \(history.branch + 1) of \(history.branches.count)"
     case .rule, .cluster, .inProtocol: nil
     }
   }

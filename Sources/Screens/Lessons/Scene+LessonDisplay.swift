@@ -1,4 +1,5 @@
 internal import Cells
+internal import Evidence
 internal import Language
 internal import PBFT
 internal import Scenarios
@@ -10,7 +11,7 @@ extension Scene {
   var isInLesson: Bool { lesson?.hasText == true || !pointedItems.isEmpty }
 
   /// Nil unless the open file is a lesson.
-  var lessonOutline: LessonOutline? { lesson?.isTaught == true ? lesson?.outline.value : nil }
+  var lessonPreview: LessonPreview? { lesson?.isTaught == true ? lesson?.preview.value : nil }
 
   /// Whether the lesson's title stands in the place of the picture, because nothing has happened yet.
   var showsTitle: Bool {
@@ -44,6 +45,19 @@ extension Scene {
       case .lesson(.ask) = lesson.scenario.lines[end].statement
     else { return false }
     return !(start..<end).contains(where: lesson.scenario.isCommand)
+  }
+
+  /// The latest request of the client that the stop points at, if it points at only one.
+  var pointedRequest: RequestName? {
+    guard !pointedItems.isEmpty else { return nil }
+    let requests = world.latestRequests.filter { pointedItems.includes(node: .client($0.client)) }
+    return requests.count == 1 ? requests[0] : nil
+  }
+
+  /// The word that begins a legend which the lesson points at; otherwise empty.
+  var legendLabel: [Span] {
+    guard pointedItems.includes(.cluster(.legend)) else { return [] }
+    return [Span("legend", .label)].highlighted(if: highlights.includes(.cluster(.legend)))
   }
 
   var showsValues: Bool {

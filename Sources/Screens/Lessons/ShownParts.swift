@@ -10,26 +10,31 @@ struct ShownParts {
   let watermarks: Bool
   /// Whether room is kept for the watermarks, because this stop or another one shows them.
   let roomForWatermarks: Bool
-  let legend: Bool
-  private let allTimers: Bool
+  private let isFree: Bool
   private let pointed: LessonHighlights
 
   init(_ scene: Scene, atStop stop: Int?) {
     let isFree = !scene.followsScript
+    self.isFree = isFree
     func isReached(_ firstStop: Int?) -> Bool { firstStop ?? .max <= stop ?? -1 }
-    pointed = scene.pointedItems
-    let outline = isFree ? nil : scene.lessonOutline
+    let pointed = scene.pointedItems
+    self.pointed = pointed
+    let preview = isFree ? nil : scene.lessonPreview
     views =
-      isFree || isReached(outline?.firstStopWithViews) || scene.world.hasChangedView
+      isFree || isReached(preview?.firstStopWithViews) || scene.world.hasLeftFirstView
       || pointed.includesAtAnyReplica(.view)
     watermarks =
-      isFree || isReached(outline?.firstStopWithWatermarks) || scene.world.hasMovedWatermarks
+      isFree || isReached(preview?.firstStopWithWatermarks) || scene.world.hasMovedWatermarks
       || pointed.includesAtAnyReplica(.watermarks)
       || scene.logGrid.logs.contains { $0.status == .full }
-    roomForWatermarks = watermarks || outline?.firstStopWithWatermarks != nil
-    legend = isFree || pointed.includes(.cluster(.legend))
-    allTimers = isFree
+    roomForWatermarks = watermarks || preview?.firstStopWithWatermarks != nil
   }
 
-  func timer(of id: ReplicaID) -> Bool { allTimers || pointed.includes(.timers, of: id) }
+  var legend: Bool { cluster(.legend) }
+
+  func cluster(_ part: HighlightTarget.ClusterPart) -> Bool {
+    isFree || pointed.includes(.cluster(part))
+  }
+
+  func timer(of id: ReplicaID) -> Bool { isFree || pointed.includes(.timers, of: id) }
 }

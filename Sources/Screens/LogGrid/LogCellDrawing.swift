@@ -53,7 +53,7 @@ struct LogCellDrawing: Drawing {
     ]
     guard height > 1 else { return lines }
     // Below a word that follows the name, the votes start where that word does.
-    let indented: String = "".leftAligned(nameWidth + 2) + votes
+    let indented: String = "".leftAligned(nameWidth + 2 + gapBeforeWord) + votes
     let isIndented: Bool = width > nameWidth + 1 + Self.wordWidth && indented.columns <= width
     let texts: [String] =
       hasWordLine ? [word, votes] : [isIndented ? indented.leftAligned(width) : votes]
@@ -82,11 +82,16 @@ struct LogCellDrawing: Drawing {
       phases.insert(warning + word + Self.suffix(of: cell.state) + held, at: 0)
     }
     guard let digest = cell.digest else {
-      return [centred(firstFitting(width, phases), markerStyle ?? fill)]
+      return line(withoutName: firstFitting(width, phases), fill: fill, markerStyle: markerStyle)
     }
-    // In a conflict, the name has its request's colour.
+    // In a conflict, the name has its request's colour. A pointer then underlines the cell, and a
+    // selection goes on the phase.
     let hasOwnColour: Bool = isDisputed || !cell.otherDigests.isEmpty
-    let nameStyle: Style = hasOwnColour ? requestStyle(digest) : markerStyle ?? fill
+    let isPointedAt: Bool = marker == .pointer
+    let nameStyle: Style =
+      hasOwnColour ? requestStyle(digest).highlighted(if: isPointedAt) : markerStyle ?? fill
+    let phaseStyle: Style =
+      !hasOwnColour ? fill : isPointedAt ? fill.underline : markerStyle ?? fill
     let others: [Span] = cell.otherDigests.flatMap {
       [Span(text(glyphs.notEqualSign), Style(.alert)), Span(shortName(of: $0), requestStyle($0))]
     }
@@ -100,16 +105,22 @@ struct LogCellDrawing: Drawing {
     let leftPadding: Int = phase == mark ? padding / 2 : min(hasRoomBeforeWords ? 1 : 0, padding)
     var spans: [Span] = [Span(name.rightAligned(name.columns + leftPadding), nameStyle)] + others
     spans[spans.count - 1].text += separator
-    let rightPadding: Int = padding - leftPadding
-    guard hasOwnColour, let markerStyle else {
-      return spans + [Span(phase, fill), Span.blank(rightPadding, fill)]
-    }
-    // The marker takes a free column after a word, or else the phase's place.
-    guard phase != mark, rightPadding > 0 else {
-      return spans + [Span(phase, markerStyle), Span.blank(rightPadding, fill)]
-    }
+    let gap: Int = phase == mark ? 0 : min(gapBeforeWord, padding - leftPadding)
     return spans + [
-      Span(phase, fill), Span.blank(rightPadding - 1, fill), .symbol(glyphs.arrowLeft, markerStyle),
+      Span.blank(gap, fill), Span(phase, phaseStyle), Span.blank(padding - leftPadding - gap, fill),
+    ]
+  }
+
+  /// The widest cells keep a word apart from a name that has a fill of its own.
+  private var gapBeforeWord: Int { width >= nameWidth + Self.wordWidth + 5 ? 1 : 0 }
+
+  /// A marker takes only the middle of a wide cell, where it would otherwise outshine the requests.
+  private func line(withoutName text: String, fill: Style, markerStyle: Style?) -> [Span] {
+    let margin: Int = width - text.columns - 2
+    guard let markerStyle, margin > 2 else { return [centred(text, markerStyle ?? fill)] }
+    return [
+      Span.blank(margin / 2, fill), Span(" \(text) ", markerStyle),
+      Span.blank(margin - margin / 2, fill),
     ]
   }
 

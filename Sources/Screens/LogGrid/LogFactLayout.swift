@@ -21,7 +21,8 @@ struct LogFactLayout {
     let notes = logs.map { log in
       LogRowLabels(scene: scene, log: log).notes(isTall: grid.size.isTall).prefix(1).map { [$0] }
     }
-    var required = zip(notes, facts).map { $0 + $1.pointed }
+    // The facts come before the note, so that they start in one column.
+    var required = zip(notes, facts).map { $1.pointed + $0 }
     if required.contains(where: { Self.lines(of: $0, in: room) == nil }) {
       linesBelow = Self.linesBelow(scene, width: width)
       required = notes

@@ -13,16 +13,17 @@ extension LogGridDrawing {
   ///
   /// The rarest symbols come first, and `hints` about keys end the line if there is room.
   func legendLine(width: Int, hints: [[String]] = []) -> [Span] {
-    var line: [Span] = cells.spellsPhases ? [] : cells.phaseLegend(width: width)
+    let phases: [Span] = cells.spellsPhases ? [] : cells.phaseLegend(width: width)
+    // A stop asks for the legend because of a rare symbol.
+    var line: [Span] = scene.legendLabel + (scene.followsScript ? [] : phases)
     for (mark, meanings) in visibleEntries + hints.map({ (Span(""), $0) }) {
       let prefix: [Span] = (line.isEmpty ? [] : ["  "]) + (mark.text.isEmpty ? [] : [mark, " "])
       let freeWidth: Int = width - line.columns - prefix.columns
       guard let meaning = meanings.first(where: { $0.columns <= freeWidth }) else { continue }
       line += prefix + [Span(meaning, .muted)]
     }
-    guard scene.pointedItems.includes(.cluster(.legend)) else { return line }
-    let label: Span = Span("legend", .label)
-    return [label.highlighted(if: scene.highlights.includes(.cluster(.legend))), "  "] + line
+    guard scene.followsScript else { return line }
+    return firstFitting(width, [line + ["  "] + phases, line])
   }
 
   private var visibleEntries: [Entry] {

@@ -14,12 +14,12 @@ extension LogPager {
   ///
   /// A lesson counts those of all its stops, so that the columns are the same at each.
   var pageOfWideCells: LogPage? {
-    let outline = scene.lessonOutline
-    guard world.loadInterval == nil, outline?.isLong != true else { return nil }
-    let count = max(scene.logGrid.lastUsed.number, followed, outline?.lastSequence.number ?? 1)
+    let preview = scene.lessonPreview
+    guard world.loadInterval == nil, preview?.hasTraffic != true else { return nil }
+    let count = max(scene.logGrid.lastUsed.number, followed, preview?.lastSequence.number ?? 1)
     guard count < width / 4 else { return nil }
     let last =
-      scene.shownParts.roomForWatermarks ? max(end, outline?.highestWatermark.number ?? 0) : count
+      scene.shownParts.roomForWatermarks ? max(end, preview?.highestWatermark.number ?? 0) : count
     let candidates = candidates(cellCount: count, last: last)
     let nameWidth = nameWidth(upTo: count)
     // Words matter most, and then the room for a note.
@@ -45,8 +45,10 @@ extension LogPager {
   ///
   /// A selected slot stays narrow, so that the selection moves no column.
   private var followed: Int {
-    // A forged proposal can lie far above every watermark.
-    let isFollowed = scene.cursor.sequence == nil && scene.focusedSequence <= scene.logGrid.end
+    // A forged proposal can lie far above every watermark, or get no entry at any of the stops.
+    let preview = scene.followsScript ? scene.lessonPreview : nil
+    let limit = preview?.lastSequence ?? scene.logGrid.end
+    let isFollowed = scene.cursor.sequence == nil && scene.focusedSequence <= limit
     let focus = isFollowed ? scene.focusedSequence.number : 1
     return scene.pointedItems.sequences.map(\.number).reduce(focus, max)
   }

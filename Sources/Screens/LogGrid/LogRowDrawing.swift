@@ -130,7 +130,12 @@ struct LogRowDrawing: Drawing {
     if n == low, n == log.stableCheckpoint { ending.append(checkpointMark(isStable: true)) }
     let stroke: String = text(glyphs.log.checkpointed)
     let style: Style = marker.map { LogCellDrawing.style(of: $0, on: .plain) } ?? Style(.frame)
-    return [Span.repeating(stroke, width - ending.columns, style)] + ending
+    // A marker takes only the end of a long line.
+    let length: Int = width - ending.columns
+    return [
+      Span.repeating(stroke, length - 3, Style(.frame)),
+      Span.repeating(stroke, min(length, 3), style),
+    ] + ending
   }
 
   private func marker(of cell: LogCell, at n: SequenceNumber) -> LogCellDrawing.Marker? {

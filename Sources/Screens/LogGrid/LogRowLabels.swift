@@ -51,14 +51,29 @@ struct LogRowLabels: Drawing {
     let isPointedAt: Bool =
       log.stableCheckpoint == nil && log.status != nil
       && scene.highlights.includes(.checkpoint, of: log.id)
-    let side: String? = scene.partitionSide(of: log.id).map { "side \($0 + 1)" }
     let withSide: [String] = side.map { side in noteTexts.prefix(1).map { "\(side), \($0)" } } ?? []
     let texts: [String] = withSide + noteTexts + [side].compactMap(\.self)
     return texts.map { Span($0, Style(.notice, .bold)).highlighted(if: isPointedAt) }
   }
 
+  /// The replica's side of a partition, unless its pointed links name that.
+  private var side: String? {
+    guard let index = scene.partitionSide(of: log.id),
+      !scene.pointedItems.includes(.links, of: log.id)
+    else { return nil }
+    // A stop has no line that says who is on which side.
+    let sides = scene.network.partitionSides
+    guard scene.followsScript, sides.count == 2,
+      let alone = sides.firstIndex(where: { $0.count == 1 })
+    else { return "side \(index + 1)" }
+    return index == alone ? "cut off" : nil
+  }
+
   private var noteTexts: [String] {
     if world.settings.isReconfigurable, !world.members.contains(log.id) {
+      if world.pbftReplica(log.id)?.newMembersWithState != nil {
+        return ["handing over", "leaving"]
+      }
       return [log.lastExecuted > .zero ? "has left" : "spare"]
     }
     let oldView: String = "old \(formatter.terms.view)"

@@ -113,7 +113,7 @@ struct ReplicaFactList: Drawing {
   }
 
   private var links: Fact? {
-    let label = scene.linkLabel(id, width: width)
+    let label = scene.linkLabel(id, width: min(width, 26))
     return label.isEmpty ? nil : label
   }
 

@@ -93,7 +93,7 @@ extension Model {
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
     refreshDiagnoses()
     let requiredHistoryData: [HistoryLookup] =
-      [.watchedValues] + tabs[tab].requiredHistoryData(on: display)
+      [.watchedValues] + tabs[tab].requiredHistoryData
       + (window?.requiredHistoryData(in: Scene(self)) ?? [])
       + (currentLessonDisplay.highlights.contains(.cluster(.overlap)) ? [.votes] : [])
     for lookup in requiredHistoryData { historyCache.continueScan(lookup, in: history) }

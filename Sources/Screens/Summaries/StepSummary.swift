@@ -87,11 +87,11 @@ package struct StepSummary: Sendable {
   /// The largest cluster whose waiting line is worth its time at every step.
   private static let maxReplicasInDetail: Int = 7
 
-  /// Only at a stop does the waiting line have a forecast, which takes a trial run.
+  /// Only at the last step does the waiting line have a forecast, which takes a trial run.
   ///
-  /// Between stops, a large cluster has only its logs, its clients and the last event.
-  package init(_ model: Model, isAtStop: Bool = true) {
-    let isDetailed: Bool = isAtStop || model.totalReplicaCount <= Self.maxReplicasInDetail
+  /// Before that, a large cluster has only its logs, its clients and the last event.
+  package init(_ model: Model, isLast: Bool = true) {
+    let isDetailed: Bool = isLast || model.totalReplicaCount <= Self.maxReplicasInDetail
     let scenes: [Scene] = model.scenesPerProtocol
     network = NetworkSnapshot(model)
     clusters = scenes.map { ClusterDrawing(scene: $0).clusterSummary }
@@ -106,7 +106,7 @@ package struct StepSummary: Sendable {
     }
     let diagnosis: Diagnosis = Diagnosis(of: model.world, findsRemedies: false)
     let wordings: [String] = DiagnosisFormatter(
-      isAtStop ? diagnosis.completed : diagnosis, in: model.world, scenes[0].formatter
+      isLast ? diagnosis.completed : diagnosis, in: model.world, scenes[0].formatter
     ).waitingLineTexts
     waitingForText = wordings.first { $0.count <= 100 } ?? wordings.last
   }

@@ -54,10 +54,10 @@ protocol TabDefinition: Sendable {
   /// The legend for the symbols that this tab introduces.
   static func legend(_ scene: Scene) -> [LegendSection]
 
-  /// Returns the kinds of data, such as the message log, that the tab needs from the history.
+  /// The kinds of data, such as the message log, that the tab needs from the history.
   ///
   /// This data is kept up to date while the tab is shown.
-  func requiredHistoryData(on display: Display) -> [HistoryLookup]
+  var requiredHistoryData: [HistoryLookup] { get }
   /// Whether the tab is still loading its content from the history.
   ///
   /// Loading continues on each timer tick.
@@ -97,7 +97,7 @@ extension TabDefinition {
   static func legend(_ scene: Scene) -> [LegendSection] { [] }
 
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {}
-  func requiredHistoryData(on display: Display) -> [HistoryLookup] { [] }
+  var requiredHistoryData: [HistoryLookup] { [] }
   var isScanningHistory: Bool { false }
   func summary(in scene: Scene) -> TabSummary? { nil }
   func rejectionReason(of action: Action) -> String? { nil }

@@ -69,10 +69,11 @@ extension Window {
   func staysOpen(for action: Action) -> Bool {
     switch action {
     case _ where action.isGlobal: true
-    case .faultMenu, .explainProgress, .showReplicaState, .togglePaneZoom, .toggleJumpMenu,
+    case .faultMenu, .explainProgress, .showReplicaState, .toggleJumpMenu,
       .compareBranches,
       .chooseVariableToWatch, .invariants:
       true
+    case .togglePaneZoom: self is StateWindow
     case .undo: showsCurrentStep
     case .selectReplica, .nextPane, .previousPane: showsSelectedReplica
     case .forward, .back, .stepToSignificantEvent, .goToStart, .goToEnd, .pageUpOrDown, .next,

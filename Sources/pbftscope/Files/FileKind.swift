@@ -20,13 +20,19 @@ enum FileKind {
       self = .export
     } else if firstLine.hasPrefix("<svg") || firstLine.hasPrefix("<?xml") {
       self = .svg
-    } else if firstLine.hasPrefix(" "),
-      firstLine.contains(#/ faulty \d+/\d+| no (guarantee|progress)\b| may stall\b/#)
-    {
+    } else if firstLine.hasPrefix(" "), Self.isTopOfScreen(bytes) {
       self = .textScreenshot
     } else {
       return nil
     }
+  }
+
+  /// Looks for the count of faults in the header, or else a stop's counter or the heading of the logs.
+  private static func isTopOfScreen(_ bytes: [UInt8]) -> Bool {
+    let lines: [String] = TextLines(String(decoding: bytes, as: UTF8.self)).prefix(3)
+      .filter { !TextLines.isBlankOrComment($0) }
+    let header = #/ faulty \d+/\d+| no (guarantee|progress)\b| may stall\b|^[^#]*  \d+ of \d+$/#
+    return lines.first?.contains(header) == true || lines.contains { $0.hasPrefix(" logs ") }
   }
 
   /// Returns the first line that is neither blank nor a comment.

@@ -60,7 +60,7 @@ import Testing
     let run = try runInEmptyFolder("run \(name)")
     #expect(run.status == 0, "\(run.output)")
     #expect(run.output.contains("expectations held"))
-    #expect(try runInEmptyFolder("shot \(name) --size 80x24").output.contains(" faulty 0/1 "))
+    #expect(try runInEmptyFolder("shot \(name) --size 80x24").output.contains("? help"))
     let plainModeResult = try runInEmptyFolder(
       "--plain < /dev/null; printf 'open \(name)\\n\\n' | '\(Program.path)' --plain")
     #expect(plainModeResult.output.contains("opened: demos/"), "\(plainModeResult.output)")

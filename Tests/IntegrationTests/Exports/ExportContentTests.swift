@@ -176,6 +176,7 @@ import Testing
     for frame in try run.webPageContent().frames where frame[3] is Int {
       var model = run.model
       model.goTo(step: try #require(frame[1] as? Int))
+      model.presentation.leaveScript()
       model.show(.diagram, at: Size(columns: 100, rows: 36))
       // The page of a lesson shows the current part of a request's way.
       let part = DiagramDrawing(scene: Scene(model)).shownPart.depictedPart

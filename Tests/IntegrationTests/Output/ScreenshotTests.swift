@@ -63,12 +63,13 @@ import Testing
 
   @Test func `the --at option chooses which simulation step a screenshot shows`() throws {
     let demo = "demos/2-primary-crash.pbft"
-    for step in ["0", "57", "end"] {
+    for step in ["0", "57"] {
       let result = try Program.run("shot \(demo) --at \(step) --tab lad --ascii")
       #expect(result.status == 0)
-      #expect(result.output.contains(" \(step == "end" ? "221" : step)/221 "), "\(step)")
+      #expect(result.output.contains(" \(step)/221 "), "\(step)")
       #expect(result.output.unicodeScalars.allSatisfy { $0.isASCII })
     }
+    #expect(try Program.run("shot \(demo) --at end").output.contains(" 15 of 15\n"))
     // A window opened with `--keys` appears in the screenshot too.
     #expect(try Program.run("shot \(demo) --keys '2 k'").output.contains("Keys and values"))
   }

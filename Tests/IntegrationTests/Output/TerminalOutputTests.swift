@@ -83,7 +83,7 @@ import TmuxSupport
       "\(program) diff \(scenarioPath) \(failingScenarioPath)", shows: "the cluster settings differ"
     )
     try expectSafeOutput("\(program) run \(scenarioPath) --trace /dev/stdout", shows: "\\u001b")
-    try expectSafeOutput("\(program) shot \(scenarioPath) --tab message", shows: "Message")
+    try expectSafeOutput("\(program) shot \(scenarioPath) --tab message", shows: "signed by")
     try expectSafeOutput("\(program) shot \(scenarioPath) --format svg", shows: "<svg")
     let inputLines = [
       "", "", "notes", "where", "log alice", "messages", "message #1", "state R0", "tab ladder",

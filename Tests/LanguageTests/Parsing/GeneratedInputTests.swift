@@ -162,7 +162,8 @@ import Testing
   )
     throws
   {
-    let initialModel = try makeModelAndGenerator(cluster).0
+    var initialModel = try makeModelAndGenerator(cluster).0
+    _ = initialModel.update(.resize(size))
     let keys = KeyTable.table.flatMap(\.keys).uniqued().filter { $0 != .escape }
     for (tabIndex, tab) in Tab.allCases.enumerated() {
       var modelAfterTabSwitch = initialModel

@@ -67,7 +67,7 @@ import Testing
 
   @Test func `the time bar names the question that plays, and not its follow-up`() throws {
     var program = try HeadlessProgram()
-    program.type("cO0rO:play-answer 1\n ")
+    program.type("cO0rO:play-answer 1\n 2")
     #expect(
       program.screen.text.contains(" R0 crashed, step"))
   }

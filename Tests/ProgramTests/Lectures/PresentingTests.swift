@@ -18,7 +18,7 @@ import TmuxSupport
   @Test(arguments: [(Key.character(" "), Key.backspace), (.pageDown, .pageUp)])
   func `the keys visit the same places forwards and backwards`(forward: Key, back: Key) throws {
     var program = try folder.open()
-    #expect(program.screen.text.contains("Week 9. Part 1 of 3: My lesson."))
+    #expect(program.screen.text.contains(#/Week 9\s+Part 1 of 3\s+My lesson/#))
     var places = [program.place]
     for _ in 0..<40 where program.place != [3, 2, 0] {
       program.press(forward)
@@ -116,7 +116,7 @@ import TmuxSupport
     program.type("    ")
     try folder.write("own.pbft", LectureFolder.lesson.replacing("Text 4", with: "Edited"))
     program.type(":reload\n")
-    #expect(program.screen.text.contains("4/5 Edited.") && program.titles == ["My lesson"])
+    #expect(program.screen.text.contains(#/(?s)4 of 5.*Edited/#) && program.titles == ["My lesson"])
     _ = program.enter("reload")
     #expect(program.model.lessonPlace == .start)
   }
@@ -205,6 +205,29 @@ import TmuxSupport
       start = end
     }
     #expect(start == 50)
+  }
+
+  @Test(arguments: [4, 8, 9]) func `a part is chosen by its number, and opens with its title`(
+    number: Int
+  ) throws {
+    var program = try HeadlessProgram()
+    program.type(":open pbft-in-50-minutes\nJ\(number)\n")
+    let rows = program.screen.text.split(separator: "\n").map { String($0).trimmed }
+    let title = program.model.parts.lecture.parts[number - 1].title
+    #expect(
+      rows.filter { !$0.isEmpty }
+        == ["PBFT in 50 minutes", "Part \(number) of 9", title, "space begin  ? help"])
+    program.type(" ")
+    #expect(program.screen.text.hasPrefix(" \(number)  \(title)"))
+  }
+
+  @Test func `only a second q in a row ends a lecture`() throws {
+    var program = try HeadlessProgram()
+    program.type(":open pbft-in-50-minutes\n ")
+    var model = program.model
+    for key: Character in ["q", " ", "q"] { #expect(model.update(.key(.character(key))) == .none) }
+    #expect(model.notice?.text == "press q again to end the lecture")
+    #expect(model.update(.key(.character("q"))) == .quit)
   }
 
   @Test func `the slow links of the built-in lecture give no result unless timeouts grow`() throws {

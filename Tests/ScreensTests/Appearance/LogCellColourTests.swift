@@ -13,6 +13,22 @@ import Testing
     return RGB(paletteIndex: try #require(index))
   }
 
+  @Test(arguments: colouredThemes, [ColourDepth.sixteen, .indexed256])
+  func `a request's letter never has the fill of a phase`(theme: Theme, depth: ColourDepth) throws {
+    /// Returns the colour behind the text; nil if that is the screen's own background.
+    func fill(_ style: Style) -> Colour? {
+      let attributes = theme.attributes(for: style, depth: depth)
+      if attributes.emphasis.contains(.reverse) { return attributes.foreground }
+      let background = theme.attributes(for: .plain, depth: depth).background
+      return attributes.background == background ? nil : attributes.background
+    }
+    let phases = [Role.prePreparedCell, .preparedCell, .committedCell, .executedCell]
+    for request in [Role.requestA, .requestB, .requestC, .requestD] {
+      guard let letter = fill(Style(request, .reverse)) else { continue }
+      #expect(!phases.map { fill(Style($0)) }.contains(letter), "\(request)")
+    }
+  }
+
   @Test(arguments: colouredThemes, ColourVision.allCases)
   func `the phases, a free slot and a fork differ under each kind of colour vision`(
     theme: Theme, vision: ColourVision

@@ -16,7 +16,7 @@ private let request = "request alice append x a"
   static let cases: [(script: String, keys: String, present: [String], absent: String)] = [
     (
       "world T=300ms; delay NEW-VIEW *>* 2s; crash R0; request alice put x 1; run 2500ms", "",
-      ["view-changes ●●●"], "view-changes ●●○"
+      ["3 of 3 VIEW-CHANGEs"], "2 of 3 VIEW-CHANGEs"
     ),
     (
       "world seed=2; request alice put x 1; run 1s; corrupt R1; cut R0>bob; hold every REPLY R3>bob; request bob get x; run 800ms",
@@ -85,7 +85,8 @@ private let request = "request alice append x a"
       ["R3 waits for the NEW-VIEW, which was lost."], "times out"
     ),
     (
-      "cut PREPARE *>R3; cut COMMIT *>R3", "", ["PREPARE+COMMIT cut", "2 kinds cut to R3"],
+      "cut PREPARE *>R3; cut COMMIT *>R3", "",
+      ["PREPARE+COMMIT cut to R3", "PREPAREs and COMMITs cut"],
       "cut link"
     ),
     (
@@ -98,14 +99,14 @@ private let request = "request alice append x a"
         + "restart R3; request bob put y 1; request alice put y 2; run 170ms", "",
       ["F ✓ G ✓ H − I −", "for seq 8"], "for seq 1"
     ),
-    (request, "e 1 e } } }", ["A votes to R2", "B votes to R3"], "prepares ●○"),
-    (request, "e 1 e } } } z", ["sent PREPARE B", "sent COMMIT A"], "no events"),
+    (request, "e 1 e } } }", ["votes A to R2 B to R3"], "1 of 2 PREPAREs"),
+    (request, "e 1 e } } } z", ["sent PREPARE for B", "sent COMMIT for A"], "no events"),
     (request, "e 1 e } } } Q", ["seq 1 view 0"], "seq 2 view"),
     (request, "c V ) down ^x )", ["v1 NEW-VIEWs cut"], "paused NEW-VIEWs"),
     (request, "c ) ] ] ] Q", ["now R0 has crashed"], "needs"),
     (request, "right down down down x ] ] ] ]", ["R1 has yet to execute seq 1"], "send a request"),
     (
-      request, "3 c b b u enter } c } } }", ["R3 v0 ──↓───↓───↓───↓──↓▼[", "state fetched"],
+      request, "3 c b b u enter } c } } }", ["R3 view 0 ────────↓▼┌", "installs the state"],
       "discarded"
     ),
     (request, "R down down down", ["Quorum section 4", "2 needed instead of 3"], "Quorum 4"),
@@ -164,7 +165,8 @@ private let request = "request alice append x a"
   func `the screen says what is true`(
     script: String, keys: String, present: [String], absent: String
   ) throws {
-    let text = try ScreenDriver(playing: script, keys: keys).withCards.text
+    let driver = try ScreenDriver(playing: script, keys: keys)
+    let text = driver.textWithFacts + driver.wholeWindowText
     #expect(present.allSatisfy(text.containsWords) && !text.containsWords(absent), "\(text)")
   }
 

@@ -155,15 +155,15 @@ import Testing
   @Test func `a timer's countdown bar shrinks gradually while playback waits for a timeout`()
     throws
   {
-    var driver = try ScreenDriver("", "crash R0", "run 1200ms").withCards
+    var driver = try ScreenDriver("", "crash R0", "run 1200ms").withTallLogs
     driver.model.preferences.showsAnimations = true
     driver.type(" ")
     var barLengths: [Int] = []
     let seconds = driver.measurePlaybackSeconds {
-      barLengths.append($0.words(of: "R1").count { $0 == "■" })
+      barLengths.append($0.logGrid.rows[1].lines[1].count { $0 == "■" })
       return $0.model.world.now > Instant(microseconds: 3_000_000)
     }
-    #expect(seconds < 1.5 && barLengths == barLengths.sorted(by: >) && Set(barLengths).count >= 6)
+    #expect(seconds < 1.5 && barLengths == barLengths.sorted(by: >) && Set(barLengths).count >= 4)
   }
 
   @Test func `animated playback produces the same state as single-stepping`() throws {

@@ -5,15 +5,6 @@ import Simulation
 import Testing
 
 @Suite struct `Highlighting the changes of the last step` {
-  @Test func `receiving a PREPARE highlights the replica's new log line and nothing else`()
-    throws
-  {
-    let screen = try ScreenshotState.request.driver().withCards.render(80, 24)
-    #expect(
-      screen.replicaPaneRegions(4).map(screen.newLogLines) == [["← PREPARE A R1"], [], [], []])
-    #expect(screen.changeMarks.isEmpty)
-  }
-
   @Test
   func `nothing is highlighted at step 0, even after returning to it`() throws {
     var driver = try ScreenDriver(request: false)
@@ -144,7 +135,7 @@ import Testing
     driver.press(.character("?"))
     #expect(
       driver.render(130, 300).text.contains(
-        "underlined, or coloured under events: changed by the last step"))
+        "underlined: changed by the last step"))
   }
 
   @Test func `changed text is underlined in every theme and colour depth`() {

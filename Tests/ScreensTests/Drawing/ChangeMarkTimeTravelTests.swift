@@ -1,19 +1,20 @@
 import Cells
 import Language
 import PBFT
-import Screens
 import SeedSupport
 import Simulation
 import Testing
 
+@testable import Screens
+
 @Suite
 struct `The highlighting of changes does not depend on how a step was reached` {
-  /// Returns renderings of the current step; the first shows the cards.
+  /// Returns renderings of the current step.
   ///
   /// To keep the test fast, most steps are rendered only at 80x24. Every 11th step is also rendered
   /// at other sizes, with windows open, and on the Rules tab.
   private static func screens(_ driver: ScreenDriver) -> [CellBuffer] {
-    var screens = [driver.withCards.render(80, 24), driver.render(80, 24)]
+    var screens = [driver.withTallLogs.render(80, 24), driver.render(80, 24)]
     guard driver.model.history.step % 11 == 0 else { return screens }
     screens += [driver.render(60, 18), driver.render(120, 36)]
     var driverCopy = driver
@@ -38,9 +39,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
     }
     #expect(expectedScreensByStep.count > 50)
     #expect(
-      expectedScreensByStep.dropFirst().contains {
-        !$0[0].replicaPaneRegions(4).flatMap($0[0].newLogLines).isEmpty
-      })
+      expectedScreensByStep.contains { !$0[1].changeMarks.isEmpty })
     for step in stride(from: lastStep - 1, through: 0, by: -1) {
       driver.press(.stepBack)
       try #require(driver.model.history.step == step)
@@ -63,7 +62,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   }
 
   @Test
-  func `returning to a step in a lesson highlights the same log lines as the first visit`() throws {
+  func `returning to a step in a lesson highlights the same texts as the first visit`() throws {
     for demo in Sweep.sample(Demo.allCases, offset: 1) {
       // Real signatures are computed only on the first visit to a step, which must not affect the
       // highlighting. Avoid `ScreenDriver`, because it turns real signatures off.
@@ -72,12 +71,12 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       var firstVisits: [(step: Int, marks: [String])] = []
       for _ in 0..<30 {
         _ = model.update(.key(.character(" ")))
-        firstVisits.append((model.history.step, Self.highlightedLogLines(model)))
+        firstVisits.append((model.history.step, Self.changedTexts(model)))
       }
       for (step, expectedLines) in Sweep.sample(firstVisits, offset: 9) {
         _ = model.update(.key(.home))
         while model.history.step < step { _ = model.update(.key(.step)) }
-        #expect(Self.highlightedLogLines(model) == expectedLines, "\(demo) step \(step)")
+        #expect(Self.changedTexts(model) == expectedLines, "\(demo) step \(step)")
       }
     }
   }
@@ -99,8 +98,8 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       let key = keys[Int.random(in: keys.indices, using: &random)]
       driver.press(key)
       // A new model has nothing cached, so it computes the highlighting from the history alone.
-      let expectedLines = Self.highlightedLogLines(Model(history: driver.model.history))
-      #expect(Self.highlightedLogLines(driver.model) == expectedLines, "seed \(seed), \(key)")
+      let expectedLines = Self.changedTexts(Model(history: driver.model.history))
+      #expect(Self.changedTexts(driver.model) == expectedLines, "seed \(seed), \(key)")
       maxBranchCount = max(maxBranchCount, driver.model.history.branches.count)
       highlightedCount += expectedLines.isEmpty ? 0 : 1
     }
@@ -109,56 +108,12 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       "seed \(seed): \(maxBranchCount) branches, \(highlightedCount) marked")
   }
 
-  @Test(arguments: Sweep.sample(Demo.allCases, offset: 2))
-  func `a replica's log highlights nothing if the last step did not involve that replica`(
-    _ demo: Demo
-  ) throws {
-    var driver = try demo.driverAfterPlaying().withCards
-    driver.press(.home)
-    var (uninvolvedCount, highlightedCount) = (0, 0)
-    while driver.model.history.step < driver.model.history.end {
-      driver.press(.step)
-      let screen = driver.render(80, 30)
-      let traceEvents = driver.model.history.recentEvents.last ?? []
-      for (pane, id) in zip(screen.replicaPaneRegions(4), driver.model.cluster.replicas) {
-        let highlightedLines = screen.newLogLines(in: pane)
-        if traceEvents.contains(where: { $0.involves(id) }) {
-          highlightedCount += highlightedLines.isEmpty ? 0 : 1
-        } else {
-          uninvolvedCount += 1
-          #expect(
-            highlightedLines.isEmpty,
-            "\(id) at step \(driver.model.history.step): \(highlightedLines)")
-        }
-      }
-    }
-    #expect(
-      uninvolvedCount > 100 && highlightedCount > 50,
-      "\(uninvolvedCount) quiet, \(highlightedCount) marked")
-  }
-
-  /// Returns the log lines that the Cluster tab highlights for the four replicas.
-  private static func highlightedLogLines(_ model: Model) -> [String] {
+  /// Returns what the Cluster tab underlines as changed.
+  private static func changedTexts(_ model: Model) -> [String] {
     var model = model
     _ = model.update(.key(.character("C")))
-    _ = model.update(.resize(Size(columns: 100, rows: 28)))
-    _ = model.update(.key(.character("/")))
-    let screen = draw(model, Size(columns: 100, rows: 28))
-    return screen.replicaPaneRegions(4).flatMap { screen.newLogLines(in: $0) }
-  }
-}
-
-extension TraceEvent {
-  /// Returns whether the event can appear in a replica's log: it happened at that replica, or is a
-  /// user command or a fault.
-  fileprivate func involves(_ id: ReplicaID) -> Bool {
-    switch kind.unwrappingTwin {
-    case .command, .fault: true
-    case .send(_, _, .replica(id), _, _), .receive(_, _, _, .replica(id), _): true
-    case .observed(.replica(id), _), .crash(id), .restart(id), .write(id, _): true
-    case .timerSet(.replica(id), _, _), .timerFired(.replica(id), _): true
-    case .timerStopped(.replica(id), _): true
-    default: false
-    }
+    model.presentation.leaveScript()
+    let size = Size(columns: 100, rows: 28)
+    return draw(model, size).changeMarks.map(\.text)
   }
 }

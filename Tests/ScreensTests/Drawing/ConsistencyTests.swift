@@ -23,7 +23,12 @@ import Testing
       bigModeDriver.press(.character(tab.shortcutKey))
       bigModeDriver.dismissNotice()
       for (columns, rows) in [(44, 16), (59, 17), (59, 40), (200, 17)] {
-        #expect(driver.render(columns, rows) == bigModeDriver.render(columns, rows), "\(tab)")
+        // Only the big mode that the user asks for gives up the time bar.
+        let (small, big) = (driver.render(columns, rows), bigModeDriver.render(columns, rows))
+        #expect(
+          small.text.split(separator: "\n").prefix(1) == big.text.split(separator: "\n").prefix(1),
+          "\(tab)")
+        #expect(!small.text.contains("more…") && !big.text.contains("more…"), "\(tab)")
       }
     }
     driver.type("C")
@@ -40,10 +45,10 @@ import Testing
     let listOpeningKeys: [[Key]] =
       [[.character("b")], [.character("p")], [.character("L"), .character("/")]]
       + [":", "M", "R", "T", "S"].map { [.character($0), .down, .down] }
-      + [[.character("L"), .up, .up], [.tab, .tab, .tab, .tab, .down, .character("z")]]
+      + [[.character("L"), .up, .up]]
     for (index, keys) in listOpeningKeys.enumerated() {
       // Beside the diagram, the selected replica's name is in reverse video too.
-      var driver = try ScreenshotState.request.driver().withCards
+      var driver = try ScreenshotState.request.driver().withTallLogs
       for key in keys { driver.press(key) }
       for (columns, rows) in [(80, 24), (120, 36)] {
         let screen = driver.render(columns, rows)

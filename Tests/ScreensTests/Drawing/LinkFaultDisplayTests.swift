@@ -201,22 +201,18 @@ import Testing
     for (index, row) in driver.logGrid.rows.enumerated() {
       #expect(row.words.contains(index < 8 ? "side 1" : "side 2"), "\(driver.text)")
     }
-    driver.type("/")
-    driver.expect("side")
-    for index in 0..<16 {
-      #expect(driver.words(of: "R\(index)").hasSuffix(index < 8 ? " 1" : " 2"), "\(driver.text)")
-    }
   }
 
   @Test func `the header describes a network partition in the syntax of the partition command`()
     throws
   {
-    var driver = try ScreenDriver().withCards
+    var driver = try ScreenDriver()
     driver.command("partition R0 R1 alice bob | R2 R3")
     #expect(driver.render(100, 28).text.contains("R0 R1 split from R2 R3  faulty 0/1"))
     driver.command("heal")
     driver.command("delay R2>* 500ms")
-    #expect(driver.shows("R2 slow  faulty 0/1") && driver.shows("+500ms to all"))
+    #expect(
+      driver.shows("R2 slow  faulty 0/1") && driver.facts(ofReplica: 2).contains("+500ms to all"))
     driver.command("heal R2>R0")
     #expect(driver.render(160, 45).text.contains("links from R2 to R1 R3 alice bob slow"))
   }

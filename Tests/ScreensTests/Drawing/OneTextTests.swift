@@ -30,15 +30,13 @@ import Testing
   {
     var driver = try ScreenDriver.demo("demos/2-primary-crash.pbft")
     driver.type("      ")
-    let picture = BodyLayout(driver.scene).tabArea
     #expect(proseRows(driver) == 3 && boldTextCount(driver) == 1 && !driver.shows("Waiting for"))
     driver.press(.step)
     #expect(driver.lines(of: "lesson").isEmpty)
     #expect(
       driver.lines(of: "commentary").count { !$0.isEmpty } >= 2 && driver.shows("Waiting for"))
-    #expect(BodyLayout(driver.scene).tabArea == picture)
     driver.press(.backspace)
-    driver.expect("6/15 R1 gets both VIEW-CHANGEs")
+    #expect(driver.showsStop("6/15 R1 gets both VIEW-CHANGEs"))
   }
 
   @Test(arguments: ["3d", "a3d", " 3d"])
@@ -69,18 +67,18 @@ import Testing
   @Test func `a notice hides no word of a stop, and moves nothing`() throws {
     var driver = try ScreenDriver.demo("demos/3-delayed-link.pbft")
     driver.type("  ")
-    let (text, picture) = (driver.lines(of: "lesson"), driver.lines(of: "page"))
+    let (text, picture) = (driver.words(of: "lesson"), driver.lines(of: "page"))
     driver.type("9")
-    #expect(driver.lines(of: "lesson") == text && driver.lines(of: "page") == picture)
-    #expect(driver.timeline().contains("there is no R9") && boldTextCount(driver) == 1)
+    #expect(driver.words(of: "lesson") == text && driver.lines(of: "page") == picture)
+    #expect(driver.words(of: "commentary").contains("there is no R9") && boldTextCount(driver) == 1)
   }
 
-  @Test func `a task stays while the user acts, and only it is bold`() throws {
+  @Test func `the goals stay below the events while the user acts`() throws {
     var driver = try ScreenDriver.exercise()
     driver.expect("Get alice a result.", "1 command left")
     driver.command("heal")
-    driver.expect("Get alice a result.", "no commands left")
-    #expect(!driver.words(of: "commentary").isEmpty && boldTextCount(driver) == 1)
+    driver.expect("alice/1 accepted", "no commands left")
+    #expect(!driver.words(of: "commentary").isEmpty)
   }
 
   @Test func `outside lessons, prose takes at most four rows, of which one text is bold`() throws {

@@ -57,35 +57,19 @@ import Testing
   @Test(arguments: clusterSettings)
   func `the phase shown for each replica matches its state`(_ cluster: String) throws {
     var phasesSeen: Set<String> = []
-    try checkRandomRun(cluster, on: "") { shown, context in
-      // Where the diagram does not fit, only the cards name a phase outside the logs.
-      let driver = shown.lines(of: "diagram").isEmpty ? shown.withCards : shown
+    try checkRandomRun(cluster, on: "") { driver, context in
+      // Only the lanes of the diagram name a phase outside the logs.
+      guard !driver.lines(of: "diagram").isEmpty else { return }
       let (world, n) = (driver.model.world, driver.scene.focusedSequence)
       let (screen, panes) = (draw(driver.model, driver.size), parts(of: driver.model, driver.size))
       let phases = Milestone.all(in: world.settings.protocol)
       for id in world.machines where !world.isFaulty(id) && world.lastSequence > .zero {
         var rows = screen.lines(of: try #require(panes.first { $0.name == "\(id)" }).region)
         rows = rows.map { $0.replacing("*", with: "") }
-        if !ClusterDrawing(scene: driver.scene).clusterLayout(BodyLayout(driver.scene).tabContent)
-          .diagramRegion.isEmpty
-        {
-          // Beside the diagram, the label may name a more pressing state than the phase.
-          let isAbsent = world.isCrashed(id) || !world.members.contains(id)
-          let isCatchingUp = world.pbftReplica(id)?.transfer != nil
-          if isAbsent || isCatchingUp || !world.summary(of: id).isActive { continue }
-        } else if rows.count > 1 {
-          let rowsFromFocusedSequence = rows.map {
-            String($0.dropFirst().dropLast().trimmingPrefix("seq "))
-          }.prefix {
-            !$0.hasPrefix(" events ")
-          }.drop { !$0.hasPrefix("\(n.number) ") }
-          try #require(
-            !rowsFromFocusedSequence.isEmpty, "\(context): seq \(n) is hidden\n\(screen.text)")
-          rows = Array(
-            rowsFromFocusedSequence.prefix(1)
-              + rowsFromFocusedSequence.dropFirst().prefix(1).filter { $0.first?.isNumber == false }
-          )
-        }
+        // The label may name a more pressing state than the phase.
+        let isAbsent = world.isCrashed(id) || !world.members.contains(id)
+        let isCatchingUp = world.pbftReplica(id)?.transfer != nil
+        if isAbsent || isCatchingUp || !world.summary(of: id).isActive { continue }
         let words = rows.joined(separator: " ").replacing("was prepared", with: "").replacing(
           "pre-prep.", with: "pre-prepared"
         ).split(separator: " ").map(String.init)

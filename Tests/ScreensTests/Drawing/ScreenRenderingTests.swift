@@ -119,8 +119,9 @@ import Testing
     for (columns, rows) in Self.sizes + [(60, 18)] {
       let text = driver.render(columns, rows).text
       let header = text.split(separator: "\n")[0]
-      #expect(header.contains("VIOLATED") && header.contains("2/1"), "at \(columns)x\(rows)")
+      #expect(header.contains("VIOLATED"), "at \(columns)x\(rows)")
       let afterStop = steppedDriver.render(columns, rows).text
+      #expect(afterStop.contains("2/1"), "at \(columns)x\(rows)")
       #expect(afterStop.contains("agreement is violated at seq 1:"), "at \(columns)x\(rows)")
     }
     try expectGolden(driver.render(64, 20), "violated-64x20")

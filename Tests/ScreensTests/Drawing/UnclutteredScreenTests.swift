@@ -36,13 +36,6 @@ import Testing
     #expect([driver, byKey, byEnter].allSatisfy { $0.model.tabTakesKeys })
   }
 
-  @Test func `a large screen keeps the network behind the slash`() throws {
-    var driver = try driver("ZZZ", 200, 55)
-    #expect(driver.lines(of: "network").isEmpty && !driver.lines(of: "diagram").isEmpty)
-    driver.type("//")
-    #expect(!driver.lines(of: "network").isEmpty && driver.lines(of: "diagram").isEmpty)
-  }
-
   @Test func `messages are short marks on their links, and only the selected one has a label`()
     throws
   {
@@ -116,9 +109,9 @@ import Testing
     }
   }
 
-  @Test func `a fault has the same word on the card and on the lane`() throws {
+  @Test func `a fault has the same word beside the log and on the lane`() throws {
     let driver = try driver("eO␛", 120, 36)
-    #expect(driver.withCards.words(of: "R0").contains("R0 ◆ EQUIVOCATES"))
+    #expect(driver.logGrid.rows[0].lines[1].hasPrefix("EQUIVOCATES"))
     #expect(driver.words(of: "R0") == "R0 ◆ EQUIVOCATES")
   }
 

@@ -26,7 +26,7 @@ import Testing
   func `the new primary builds its NEW-VIEW from whichever VIEW-CHANGEs reach it earliest`(
     first: Int, second: Int
   ) throws {
-    var driver = try ScreenDriver("").withCards
+    var driver = try ScreenDriver("")
     driver.pressKeys("] ] V 0 f 1 f 2 f 3 f")
     for sender in [first, second] {
       #expect(driver.pressKeys("\(sender) down g") <= 4)
@@ -61,12 +61,12 @@ import Testing
       "accepts the result \"a\""),
     Question(
       "How does a replica catch up after missing a checkpoint?", within: 15,
-      "3 c b b u enter } } } c }", "← FETCH 5 R3",
+      "3 c b b u enter } } } c }", "state transfer to R3",
       "R3 receives DATA for seq 5 from R2, installs the state of checkpoint 5"),
     Question(
       "Can two Byzantine replicas together cause a fork?", within: 10, "e 1 e } } }",
       "R1 ◆ COLLUDES", "agreement is violated",
-      "1 A executed ≠ 1 B executed ≠"),
+      "seq 1 FORK"),
     Question(
       "What does a 2–2 partition do?", within: 4, "b p enter }", "side 1: R0 R1", "side 2: R2 R3",
       "A partition separates R2 and R3 from R0 and R1"),
@@ -94,11 +94,11 @@ import Testing
       "What if the PRE-PREPARE reaches only one backup?", "1 b p a r t i a l enter ] ) V",
       "view 1 primary R1", "A is left out"),
     Question(
-      "What if the primary ignores alice?", "b c e n right enter ] ] ]", "1 null prepared",
-      "1 not sent", "Waiting for a timeout"),
+      "What if the primary ignores alice?", "b c e n right enter ] ] ]", "null prepared",
+      "not sent", "Waiting for a timeout"),
     Question(
-      "What if the old primary comes back?", "c ) c ] ] ] ]", "R0 backup",
-      "view 1 view 1 view 1 view 1"),
+      "What if the old primary comes back?", "c ) c ] ] ] ]", "R0 view 1",
+      "view 1 primary R1"),
     Question(
       "What if quorums were smaller?", "R q u o enter C e ] ] ] } }", "RULE OFF", "VIOLATED"),
   ])
@@ -107,31 +107,29 @@ import Testing
   )
     throws
   {
-    var driver = try ScreenDriver("").withCards
+    var driver = try ScreenDriver("")
     #expect(
       driver.pressKeys(question.keys) <= question.maxKeyPresses && !question.keys.contains(":"))
-    let screen = driver.text.replacing(#/[┏┓┌┐━┆]/#, with: " ")
+    let screen = (driver.text + driver.textWithFacts).replacing(#/[┏┓┌┐━┆]/#, with: " ")
     for words in question.expectedTexts {
-      #expect(screen.containsWords(words), "\(words) is not on\n\(driver.text)")
+      #expect(screen.containsWords(words), "\(words) is not on\n\(screen)")
     }
   }
 
   @Test func `the user can crash the primary after exactly one replica has executed a request`()
     throws
   {
-    var driver = try ScreenDriver("").withCards
+    var driver = try ScreenDriver("")
     driver.pressKeys("1 b o n l y space e x enter } 0 c")
     #expect(driver.model.world.replicas.map(\.lastExecuted.number) == [0, 1, 0, 0])
-    #expect(
-      driver.words(of: "R1").contains("A executed") && driver.words(of: "R2").contains("A prepared")
-    )
+    #expect(driver.logGrid[1][1...2] == ["A✓", "A=*"])
   }
 
   @Test func `a crash can be undone with two key presses`() throws {
-    var driver = try ScreenDriver("").withCards
+    var driver = try ScreenDriver("")
     driver.pressKeys("c )")
     #expect(driver.pressKeys("bksp enter") <= 2)
     driver.expect(
-      "took back \"R0 crashes\"", "view 0 primary R0", "alice got the result", "faulty 0/1")
+      "took back \"R0 crashes\"", "view 0 primary R0", "alice got \"a\"", "faulty 0/1")
   }
 }

@@ -11,7 +11,7 @@ import Testing
   func `the equivocation shortcut makes the primary assign one sequence number to two requests`()
     throws
   {
-    var driver = try ScreenDriver("").withCards
+    var driver = try ScreenDriver("")
     driver.type("e")
     #expect(driver.model.notice?.text == "equivocate R0; request bob append x 2")
     #expect(
@@ -20,9 +20,7 @@ import Testing
     driver.press(.right, times: 2)
     #expect(driver.shows("R0 equivocates: seq 1 is A for R1 and R2, B for R3."))
     driver.press(.right, times: 3)
-    #expect(
-      driver.words(of: "R2").contains("1 A pre-prepared")
-        && driver.words(of: "R3").contains("1 B pre-prepared"))
+    #expect(driver.logGrid[1][2...] == ["A−", "B−"])
     // An in-flight vote for the other request does not count towards the quorum.
     driver.type("1Q")
     #expect(
@@ -95,10 +93,10 @@ import Testing
   func `when the primary equivocates, the screen explains why a prepared request cannot commit`(
     _ tab: String
   ) throws {
-    var driver = try ScreenDriver("").withCards
+    var driver = try ScreenDriver("")
     driver.type(tab + "e")
     driver.press(.right, times: 14)
-    driver.expect(tab == "D" ? "R1 A prepared" : "own log: prepared", "R3 has another request")
+    driver.expect("A prepared", "R3 has another request")
   }
 
   @Test

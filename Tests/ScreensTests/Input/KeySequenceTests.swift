@@ -172,19 +172,19 @@ import Testing
         say "Done."
         """)
     var driver = try ScreenDriver(lesson: Lesson(scenario))
-    #expect(driver.shows("The normal case. Press space to begin."))
+    #expect(driver.words(of: "title") == "The normal case" && driver.shows("space begin"))
     driver.press(.character(" "))
-    #expect(driver.shows("1/3 A request arrives."))
+    #expect(driver.showsStop("1/3 A request arrives."))
     driver.press(.character(" "))
-    #expect(driver.shows("2/3 The primary proposes it. Look at R0."))
+    #expect(driver.showsStop("2/3 The primary proposes it. Look at R0."))
     driver.press(.character(" "))
-    #expect(driver.shows("3/3 Done.") && driver.shows("alice got \"a\""))
+    #expect(driver.showsStop("3/3 Done.") && driver.shows("A  executed"))
     driver.press(.pageDown)
     #expect(driver.shows("the lesson is over"))
     driver.press(.backspace)
-    #expect(driver.shows("2/3 The primary"))
+    #expect(driver.showsStop("2/3 The primary"))
     driver.press(.character(" "))
-    #expect(driver.shows("3/3 Done."))
+    #expect(driver.showsStop("3/3 Done."))
 
     // Go back in the history and then crash a replica, which starts a new branch. The lesson must
     // still be able to continue on the original branch.
@@ -193,9 +193,9 @@ import Testing
     driver.press(.character("c"))
     #expect(driver.shows("R0 crashes.") && driver.model.history.branch == 1)
     driver.press(.backspace)
-    #expect(driver.shows("1/3 A request arrives.") && driver.model.history.step == 1)
+    #expect(driver.showsStop("1/3 A request arrives.") && driver.model.history.step == 1)
     driver.press(.character(" "))
-    #expect(driver.shows("2/3 The primary proposes it.") && driver.model.history.branch == 0)
+    #expect(driver.showsStop("2/3 The primary proposes it.") && driver.model.history.branch == 0)
   }
 
   @Test
@@ -218,12 +218,12 @@ import Testing
     #expect(
       driver.text.containsWords(
         "the lesson continues on a new branch; your changes are on branch 1 (press o to switch)"))
-    #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branches.count == 2)
+    #expect(driver.showsStop("2/2 Two. Three.") && driver.model.history.branches.count == 2)
     // Going back and forward again must reuse the new branch.
     driver.press(.backspace)
-    #expect(driver.shows("1/2 One.") && driver.model.history.step == 1)
+    #expect(driver.showsStop("1/2 One.") && driver.model.history.step == 1)
     driver.press(.character(" "))
-    #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branch == 1)
+    #expect(driver.showsStop("2/2 Two. Three.") && driver.model.history.branch == 1)
   }
 
   @Test

@@ -139,7 +139,7 @@ import Testing
   @Test func `the fault menu can make R0 propose one request to R1 and R2, and another to R3`()
     throws
   {
-    var driver = try ScreenDriver().withCards
+    var driver = try ScreenDriver()
     #expect(driver.shows("b what if"))
     try driver.ask("bdeceive")
     #expect(driver.shows(": equivocate R0 alice/1>R1,R2 bob/1>R3; request bob"))
@@ -150,12 +150,7 @@ import Testing
     }
     #expect(acceptedDigests[0] != nil && acceptedDigests[0] == acceptedDigests[1])
     #expect(acceptedDigests[2] != nil && acceptedDigests[2] != acceptedDigests[0])
-    // For the same sequence number, the panes show request A at R1 and R2, and B at R3.
-    let row = try #require(driver.text.split(separator: "\n").first { $0.contains("1  B  pre") })
-    #expect(
-      row.split(separator: "1  A  pre").count - 1 == 2
-        && row.split(separator: "1  B  pre").count == 2,
-      "\(row)")
+    #expect(driver.logGrid[1][1...].map(\.first) == ["A", "A", "B"])
     #expect(driver.shows("R0 ★ EQUIVOCATES"))
     try driver.ask("b")
     #expect(
@@ -247,12 +242,12 @@ import Testing
     #expect(driver.shows("press space for the lesson's next stop"), "\(driver.text)")
     // A presentation remote sends these keys.
     driver.press(.pageDown)
-    #expect(driver.shows("1/2 first") && driver.model.history.step == 4, "\(driver.text)")
+    #expect(driver.showsStop("1/2 first") && driver.model.history.step == 4, "\(driver.text)")
     driver.press(.pageDown)
     let end = driver.model.history.step
-    #expect(driver.shows("2/2 second") && driver.model.world.isCrashed(ReplicaID(0)))
+    #expect(driver.showsStop("2/2 second") && driver.model.world.isCrashed(ReplicaID(0)))
     driver.press(.pageUp)
-    #expect(driver.shows("1/2 first") && driver.model.history.step == 4)
+    #expect(driver.showsStop("1/2 first") && driver.model.history.step == 4)
     driver.press(.pageDown, .escape)
     #expect(driver.model.history.step == end && driver.model.lesson != nil)
     driver.press(.function(5), .character("."))

@@ -25,7 +25,7 @@ import Testing
   @Test func `Space sends no request in an exercise`() throws {
     var driver = try ScreenDriver(
       lesson: Lesson(Scenario(parsing: "task \"Crash one.\"\ngoal R1 crashed")))
-    driver.pressKeys("space space")
+    driver.pressKeys("space space space")
     #expect(driver.model.history.end == 0 && !driver.footer.contains("space"))
     driver.expect("nothing more will happen until you act")
   }
@@ -142,10 +142,7 @@ import Testing
     #expect(!driver.model.isRunning)
     let parts = parts(of: driver.model, driver.size)
     let cells = (0..<24).flatMap { y in (0..<80).map { Position(x: $0, y: y) } }
-    let lanes = ClusterDrawing(scene: driver.scene).clusterLayout(
-      BodyLayout(driver.scene).tabContent
-    )
-    .diagramRegion
+    let lanes = ClusterLayout(BodyLayout(driver.scene).tabContent, driver.scene).diagramRegion
     for (button, step) in [(MouseEvent.Button.wheelDown, 2), (.wheelUp, 1)] {
       _ = driver.model.update(.mouse(MouseEvent(button, at: lanes.origin.moved(down: 2))))
       #expect(driver.model.history.step == step && driver.model.notice == nil)

@@ -7,100 +7,9 @@ import Testing
 
 @Suite struct `The mouse wheel scrolls the area under the pointer, regardless of focus` {
   private func driver(_ columns: Int, _ rows: Int) throws -> ScreenDriver {
-    var driver = try ScreenshotState.changed.driver().withCards
+    var driver = try ScreenshotState.changed.driver()
     driver.resize(columns, rows)
     return driver
-  }
-
-  /// Returns the region and the visible lines of the log in a replica's pane.
-  private func log(_ driver: ScreenDriver, _ replica: Int) throws -> (
-    region: Region, lines: [String]
-  ) {
-    let scene = Scene(driver.model)
-    let bodyLayout = BodyLayout(scene)
-    let region = ClusterDrawing(scene: scene).cards(
-      in: ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent))[replica]
-      .logRegion
-    let screen = draw(driver.model, driver.model.display.size)
-    return (region, screen.lines(of: region))
-  }
-
-  @Test
-  func `scrolling the replica log under the pointer does not scroll another replica's log`() throws
-  {
-    var driver = try driver(100, 28)
-    driver.press(.character("1"))
-    for replica in [2, 3] {
-      let (region, initialLines) = try log(driver, replica)
-      let otherReplicaLines = try log(driver, 1).lines
-      driver.turnWheel(.wheelUp, region.origin)
-      let scrolledLines = try log(driver, replica).lines
-      #expect(Array(scrolledLines.dropFirst()) == Array(initialLines.dropLast()))
-      #expect(try log(driver, 1).lines == otherReplicaLines)
-      #expect(driver.model.replica == ReplicaID(1) && driver.model.cursor.focus == .replicas)
-      let screen = draw(driver.model, driver.model.display.size)
-      #expect(screen[region.endX, region.y].glyph == "▲")
-      #expect(screen[region.endX, region.endY - 1].glyph == "▼")
-      // Scroll to the top of the log. Each turn of the wheel should move it by one line.
-      var wheelTurnCount = 1
-      while driver.model.notice == nil, wheelTurnCount < 1_000 {
-        driver.turnWheel(.wheelUp, region.origin)
-        wheelTurnCount += 1
-      }
-      #expect(driver.model.notice?.isError == true)
-      let scene = Scene(driver.model)
-      let allLines = ClusterDrawing(scene: scene).logLines(
-        of: .replica(ReplicaID(replica)), width: region.columns, atMost: .max)
-      #expect(wheelTurnCount == allLines.count - region.rows + 1)
-      while driver.model.tabs[ClusterTab.self].logScroll != nil {
-        driver.turnWheel(.wheelDown, region.origin)
-      }
-      #expect(try log(driver, replica).lines == initialLines)
-      driver.turnWheel(.wheelDown, region.origin)
-      #expect(driver.model.notice?.text.contains("newest") == true)
-    }
-  }
-
-  @Test
-  func `a click in a scrolled log opens the message on the clicked line`() throws {
-    var driver = try driver(100, 28)
-    let (region, _) = try log(driver, 2)
-    for _ in 0..<3 { driver.turnWheel(.wheelUp, region.origin) }
-    let scene = Scene(driver.model)
-    let visibleLines = ClusterDrawing(
-      scene: scene, logScroll: driver.model.tabs[ClusterTab.self].logScroll
-    )
-    .visibleLog(of: .replica(ReplicaID(2)), region).lines
-    let row = try #require(visibleLines.firstIndex { $0.messageID != nil })
-    driver.press(.character("2"))
-    driver.click(Position(x: region.x, y: region.y + row))
-    #expect(
-      driver.model.tab == .message
-        && driver.model.messageTab.messageID == visibleLines[row].messageID)
-    driver.press(.escape)
-    #expect(driver.model.tabs[ClusterTab.self].logScroll != nil)
-    driver.press(.left)
-    #expect(driver.model.tabs[ClusterTab.self].logScroll == nil)
-  }
-
-  @Test
-  func `the mouse wheel works in a log or message list that is zoomed to fill the tab`() throws {
-    for (columns, rows) in [(80, 24), (160, 45)] {
-      var driver = try driver(columns, rows)
-      driver.press(.character("1"), .character("z"))
-      let screenBefore = draw(driver.model, driver.model.display.size).text
-      driver.turnWheel(.wheelUp, Position(x: columns / 2, y: rows / 3))
-      #expect(driver.model.tabs[ClusterTab.self].logScroll?.replica == ReplicaID(1))
-      #expect(draw(driver.model, driver.model.display.size).text != screenBefore)
-      driver = try ScreenshotState.request.driver()
-      driver.resize(columns, rows)
-      driver.press(.tab, .down, .up, .character("z"))
-      let initialMessageID = driver.model.selectedInFlightMessage?.id
-      driver.turnWheel(.wheelDown, Position(x: columns / 2, y: rows / 3))
-      #expect(
-        driver.model.selectedInFlightMessage?.id != initialMessageID
-          && driver.model.cursor.focus == .messages)
-    }
   }
 
   @Test
@@ -118,7 +27,7 @@ import Testing
     #expect(
       driver.model.cursor.focus == .messages
         && driver.model.cursor.selectedMessageID != firstMessageID)
-    let diagramRegion = ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent)
+    let diagramRegion = ClusterLayout(bodyLayout.tabContent, scene)
       .diagramRegion
     #expect(diagramRegion.rows > 3)
     let selectedMessageID = driver.model.cursor.selectedMessageID
@@ -134,7 +43,7 @@ import Testing
       driver.model.cursor.selectedMessageID == selectedMessageID && driver.model.notice == nil)
     let step = driver.model.history.step
     driver.turnWheel(
-      .wheelUp, ScreenLayout(driver.model.display.size).timeline.origin.moved(right: 60))
+      .wheelUp, ScreenLayout(driver.scene).timeline.origin.moved(right: 60))
     #expect(driver.model.history.step < step)
   }
 

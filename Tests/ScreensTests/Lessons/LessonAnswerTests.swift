@@ -69,7 +69,8 @@ import Testing
 
   @Test func `the Space key starts and pauses playback in an exercise`() throws {
     var driver = try driver(#"task "Wait.";goal alice/1 accepted;solution run 1s"#)
-    driver.type("  ")
+    // The first press replaces the task with the goals.
+    driver.type("   ")
     #expect(!driver.model.isRunning)
     driver.type(" ")
     _ = driver.measurePlaybackSeconds { _ in false }

@@ -29,12 +29,12 @@ import Testing
 
   @Test(arguments: [
     ("point R1 R2", "R1 R2 R1 R2"), ("point R1 log", "R1 A B"),
-    ("point R1 seq 11", ">H no proposal"), ("point R1 values", "x = a"),
+    ("point R1 seq 11", ">H"), ("point R1 values", "x = a"),
     ("point R1 timeout", "timeout 2s"), ("point R0 timers", "timer off"),
-    ("point R2 watermarks", "[ ] h=0 H=10"), ("point R2 seq 1", "A A executed ✓"),
+    ("point R2 watermarks", "[ ] h=0 H=10"), ("point R2 seq 1", "A"),
     ("point alice", "alice got \"a\""), ("point carol", "carol"),
     ("point safety", "safe ✓"),
-    ("point sent PREPARE", "prepare • • •• • •"), ("crash R3\npoint R3 view", "v0 view 0"),
+    ("point sent PREPARE", "prepare • • •• • •"), ("crash R3\npoint R3 view", "view 0"),
     ("big on\npoint R0 values", "x = a"), ("show network\npoint R1 values", "x = a"),
     ("show diagram\npoint sent REQUEST alice>*", "request ►"),
     ("show quorums 2\npoint R1 prepared 2", "1 of 2"),
@@ -83,21 +83,22 @@ import Testing
     var driver = try ScreenDriver("tentative=on", "cut COMMIT *>*", "run until R1 tentative 1")
     #expect(!driver.shows("x = a"))
     driver.command("values on")
-    #expect(driver.words(of: "R1").contains("x = a"))
+    #expect(driver.logGrid.rows[1].words.contains("x = a"))
     driver.command("fire R1 view-change")
-    #expect(driver.words(of: "R1").contains("nothing stored"))
+    #expect(driver.logGrid.rows[1].words.contains("nothing stored"))
   }
 
   @Test func `a question can hide the quorum size, and its answer precedes the next text`() throws {
     var driver = try driver(
       Self.setup
         + "omit needed-votes\nask \"How many?\"\nanswer 2\nomit nothing\nreveal \"Therefore.\""
-    ).withCards
-    #expect(driver.shows("prepares 1/?") && !driver.shows("○"))
+    )
+    driver.resize(120, 36)
+    #expect(driver.screenText.contains("prepares 1/?") && !driver.screenText.contains("○"))
     var (model, output) = (driver.model, "")
     _ = model.handleLine("answer 2") { output += $0 }
     driver.press(.character(" "))
-    #expect(driver.shows("prepares ●○"))
+    #expect(driver.screenText.contains("prepares ●○"))
     for text in [output, driver.text] { #expect(text.contains(#/(?s)Answer: 2.*Therefore/#)) }
   }
 

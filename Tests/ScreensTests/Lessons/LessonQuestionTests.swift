@@ -68,7 +68,7 @@ import Testing
       driver.press(.character(" "))
       screens.append(driver.textWithoutTimeline)
     }
-    #expect(driver.shows("6/6 The end."))
+    #expect(driver.showsStop("6/6 The end."))
     for screen in screens.dropLast().reversed() {
       driver.press(.backspace)
       let rows: [Substring] = driver.textWithoutTimeline.split(separator: "\n").suffix(4)
@@ -123,7 +123,7 @@ import Testing
         && driver.showsOnWideScreen("solved; press space for the lesson's next stop")
     )
     driver.command("continue")
-    #expect(driver.shows("6/6 The end.") && driver.model.history.branches.count == 2)
+    #expect(driver.showsStop("6/6 The end.") && driver.model.history.branches.count == 2)
     #expect(!driver.model.world.isCrashed(ReplicaID(2)))
   }
 
@@ -141,7 +141,7 @@ import Testing
       driverWithoutInput.press(.character(" "))
       driverWithInput.press(.character(" "))
     }
-    #expect(driverWithInput.shows("6/6 The end."))
+    #expect(driverWithInput.showsStop("6/6 The end."))
     #expect(
       driverWithInput.model.world.replicas == driverWithoutInput.model.world.replicas, "\(stop)")
     #expect(!driverWithInput.model.world.isCrashed(ReplicaID(3)))
@@ -154,7 +154,7 @@ import Testing
     driver.press(.character(" "), .character("1"), .character("A"))
     #expect(driver.shows("0/0"))
     driver.press(.character(" "))
-    #expect(driver.shows("3/6 Who will have sent a PREPARE?"))
+    #expect(driver.showsStop("3/6 Who will have sent a PREPARE?"))
   }
 
   @Test func `playback runs until the next point at which the lesson waits for the user`() throws {
@@ -166,7 +166,7 @@ import Testing
       _ = driver.model.update(.tick)
       tickCount += 1
     }
-    #expect(driver.shows("1/6") && driver.model.history.step == 5 && tickCount > 4)
+    #expect(driver.showsStop("1/6") && driver.model.history.step == 5 && tickCount > 4)
     // Once the answer has been revealed, the "." key starts and pauses playback.
     driver.press(.character("."), .character("."), .character("."))
     #expect(driver.model.isRunning)
@@ -181,13 +181,13 @@ import Testing
   {
     var driver = try driver()
     driver.press(.function(5))
-    #expect(driver.shows("1/6"))
+    #expect(driver.showsStop("1/6"))
     driver.press(.character(" "), .character(" "), .function(5))
-    #expect(driver.shows("3/6") && driver.shows("press again to restart the lesson"))
+    #expect(driver.showsStop("3/6") && driver.shows("press again to restart the lesson"))
     driver.press(.character("C"), .function(5))
-    #expect(driver.shows("3/6"))
+    #expect(driver.showsStop("3/6"))
     driver.press(.function(5))
-    #expect(driver.shows("1/6"))
+    #expect(driver.showsStop("1/6"))
   }
 
   @Test
@@ -199,9 +199,9 @@ import Testing
     #expect(driver.shows("How many PREPAREs does R1 still need?"))
     driver.press(.down, .down, .down, .enter)
     #expect(
-      driver.shows("4/6 ✓ Answer") && driver.shows("These.") && driver.model.history.step == 8)
+      driver.showsStop("4/6 ✓ Answer") && driver.shows("These.") && driver.model.history.step == 8)
     driver.press(.character("p"), .home, .enter)
-    #expect(driver.shows("1/6") && driver.model.history.step == 5)
+    #expect(driver.showsStop("1/6") && driver.model.history.step == 5)
   }
 
   @Test(arguments: [
@@ -261,11 +261,11 @@ import Testing
   {
     var driver = try driver()
     driver.press(.character(" "), times: 5)
-    #expect(driver.shows("5/6 Crash somebody."))
+    #expect(driver.showsStop("5/6 Crash somebody."))
     driver.press(.character("."))
     #expect(driver.model.isRunning)
     driver.press(.character("."), .character(" "))
-    #expect(driver.shows("6/6 The end."))
+    #expect(driver.showsStop("6/6 The end."))
   }
 
   @Test(arguments: [
@@ -354,7 +354,9 @@ import Testing
   {
     var driver = try driver()
     driver.press(.character(" "))
-    #expect(driver.shows("1/1 Crash a backup.") && driver.shows("· A backup is down (2 points)"))
+    #expect(driver.shows("Crash a backup."))
+    driver.press(.character(" "))
+    #expect(driver.shows("· A backup is down (2 points)"))
     driver.press(.character("0"), .character("c"), .character("2"), .character("c"))
     #expect(driver.showsOnWideScreen("solved with 2 commands (shortest known solution: crash R1)"))
     #expect(driver.model.scenarioLibrary.solvedExercises.fewestCommands == ["01-one": 2])

@@ -32,10 +32,11 @@ import Testing
   @Test func `executing advances the earlier numbers`() throws {
     var driver = try ScreenDriver("")
     driver.pressKeys(#"\ \ 3 g g g"#)
-    driver.expect("R3 v0 [ □ B ≡")
+    driver.expect("R3 v0 [ missing B committed")
     driver.type("g")
     driver.expect(
-      "R3 v0 [A ✓ B ✓", "Requests are executed in order, so seq 1 had to advance at R0, R1 and R3.")
+      "R3 v0 [ A executed B executed",
+      "Requests are executed in order, so seq 1 had to advance at R0, R1 and R3.")
   }
 
   @Test(arguments: [
@@ -61,9 +62,9 @@ import Testing
     var driver = try ScreenDriver("")
     driver.pressKeys(#"\ g 3 x"#)
     driver.command("run 1500ms")
-    driver.expect("R2 v0 [A ✓", "R3 v0 [□■", "■ held back")
+    driver.expect("R2 v0 [ A executed", "R3 v0 [ missing■", "■ = held")
     driver.pressKeys("x g g g")
-    driver.expect("R3 v0 [A ✓")
+    driver.expect("R3 v0 [ A executed")
     #expect(driver.model.world.networkFaults.isEmpty)
     #expect(!driver.model.world.inFlight.contains { $0.isHeld })
   }
@@ -161,7 +162,7 @@ import Testing
     var driver = try ScreenDriver(lesson: Lesson(try Scenario(parsing: text)))
     driver.resize(80, 24)
     driver.pressKeys("space")
-    driver.expect("R2 view 0 ┌A =")
+    driver.expect("R2 A prepared")
     let step = driver.model.history.step
     for key in [#"\ g"#, "G", "x"] {
       driver.pressKeys(key)

@@ -26,15 +26,15 @@ struct LogGridTests {
   @Test func theFirstFrameShowsEveryWindow() throws {
     for row in try ScreenDriver("").logGrid.rows {
       #expect(row.opensAtStart && row[10]?.marks == "]" && row.words.hasSuffix("] h=0 H=10"))
-      #expect(row.entries.map(\.sequences) == (1...15).map { $0...$0 })
+      #expect(row.entries.map(\.sequences) == (1...10).map { $0...$0 })
     }
   }
 
   @Test func aLaggingReplicaHasItsOwnWindowAndThenAFetchedState() throws {
-    var driver = try lagging().withCards
+    var driver = try lagging()
     #expect(driver.logGrid[5] == ["─", "─", "─", "□"])
     #expect(driver.logGrid[9] == ["I−", "I−", "I−", "I−"])
-    driver.expect("h=0 H=10 7 behind", "h=5 H=15", "8 H pre-prepared")
+    driver.expect("h=0 H=10 7 behind", "h=5 H=15", "H pre-prep.")
     driver.command("run until R3 executed 9")
     #expect(driver.logGrid[5] == ["─", "─", "─", "↓"])
     try driver.click(on: "↓")
@@ -66,7 +66,7 @@ struct LogGridTests {
     var driver = try ScreenDriver(
       "latency=60ms", "rule quorum off", "equivocate R0 alice/1>R1 bob/1>R2,R3 votes",
       "request bob put y 1", "run until R1 pre-prepared 1")
-    #expect(driver.logGrid.heading.contains("1≠"))
+    #expect(driver.logGrid.heading.contains("seq 1 CONFLICT"))
     #expect(driver.logGrid[1][0] == "A≠B−")
     for line in ["run 400ms", "honest R0", "load 100ms", "run 20s"] {
       driver.command(line)
@@ -122,9 +122,9 @@ struct LogGridTests {
 
   @Test(arguments: [("", 8), ("\\ \\", 9), ("| | |", 6), ("| | esc", 8), ("D up C", 7)])
   func everyTabOpensOnTheSameSequenceNumber(keys: String, n: Int) throws {
-    var driver = try lagging().withCards
+    var driver = try lagging()
     driver.pressKeys("1 " + keys)
-    #expect(driver.words(of: "R1").contains("┃\(n) "))
+    #expect(driver.scene.focusedSequence.number == n)
     for (key, text) in [
       ("Q", "seq \(n) view 0"), ("D", "Seq \(n) in view 0"), ("N", "seq \(n) "),
     ] {

@@ -24,30 +24,26 @@ import Testing
   }
 
   @Test(arguments: [(80, 24), (120, 36), (200, 55)])
-  func `the first screen names the logs and all four phases`(columns: Int, rows: Int) throws {
+  func `the legend names all four phases unless the cells do`(columns: Int, rows: Int) throws {
     let legend = "− pre-prepared = prepared ≡ committed ✓ executed"
-    for keys in ["", "ZZZ", "cO␛", "eZZ"] {
+    for keys in ["", "ZZZ", "cO␛", "eZZ", "a␛"] {
       let driver = try driver(keys, columns, rows)
       #expect(driver.logGrid.heading.hasPrefix("logs"))
-      #expect(driver.words(of: "log legend").hasPrefix(legend))
+      let hasMarks = driver.logGrid.columns[0].width < 10
+      #expect(hasMarks == (keys.hasPrefix("a") && columns < 200), "\(driver.screenText)")
+      #expect(driver.words(of: "log legend").hasPrefix(legend) == hasMarks, "\(driver.screenText)")
     }
   }
 
   @Test func `each cell is filled with the colour of its phase`() throws {
     var driver = try ScreenDriver("", "advance R1 prepared 1")
     #expect(roles(driver, 1, 1) == [.preparedCell] && roles(driver, 0, 1) == [.prePreparedCell])
-    #expect(roles(driver, 1, 10) == [.freeCell] && roles(driver, 1, 15) == [.plain])
+    #expect(roles(driver, 1, 10) == [.freeCell])
     driver.command("request bob get x")
     driver.command("advance R1 committed 2")
     #expect(roles(driver, 1, 2) == [.committedCell])
     driver.command("run 1s")
     #expect(roles(driver, 1, 2) == [.executedCell])
-  }
-
-  @Test func `words replace the marks where they fit`() throws {
-    #expect(try driver("ZZZ").logGrid.rows[1].line.contains("A ="))
-    #expect(try driver("ZZZ", 200, 55).logGrid.rows[1].words.contains("prepared"))
-    #expect(try driver("ZZZ", 260, 24).logGrid.rows[1].line.contains("A prepared"))
   }
 
   @Test(arguments: [(44, 16), (80, 24), (120, 36)])
@@ -118,7 +114,8 @@ import Testing
     #expect(roles(driver, 3, 1) == [.requestB, .prePreparedCell])
     #expect(driver.logGrid[1] == ["A≠B=", "A=", "A=", "B−"], "\(driver.text)")
     let screen = draw(driver.model, driver.size)
-    #expect(screen.row(2).filter { $0.style.role == .alert }.count == 3)
+    let heading = screen.row(2).filter { $0.style.role == .alert }.map { Character($0.glyph) }
+    #expect(String(heading).trimmed == "seq 1 CONFLICT")
   }
 
   @Test func `a fork fills its cells with the colour of an alert`() throws {
@@ -162,7 +159,7 @@ import Testing
 
   @Test func `a large screen shows votes and running timers in the logs`() throws {
     let driver = try driver("ZZZ", 100, 34)
-    #expect(driver.logGrid.rows[1][1]?.details == ["●○○"])
+    #expect(driver.logGrid.rows[1][1]?.details == ["commits ●○○"])
     #expect(driver.logGrid.rows[1].lines[1].contains(#/^timer ■+·* \d\.\ds/#))
     #expect(driver.logGrid.rows[0].lines[1].hasPrefix("primary"))
     #expect(!driver.lines(of: "diagram").isEmpty)
@@ -177,38 +174,14 @@ import Testing
     #expect(driver.logGrid.rows[0].lines.count == leastHeight && lanes[1] - lanes[0] >= 2)
   }
 
-  @Test func `the slash cycles through the diagram, the cards and the network`() throws {
-    var driver = try driver("ZZZ", 120, 36)
-    let rows = driver.logGrid.rows.map(\.y)
-    var pictures: [String] = []
-    for _ in 0..<4 {
-      let hasCards = driver.lines(of: "R1").count > 1
-      pictures += ["diagram", "network"].filter { !driver.lines(of: $0).isEmpty }
-      pictures += hasCards ? ["cards"] : []
-      #expect(driver.logGrid.rows.map(\.y) == rows)
-      driver.type("/")
-    }
-    #expect(pictures == ["diagram", "cards", "network", "diagram"])
-  }
-
-  @Test(
-    arguments: ["R1 prepared 1", "R1 view", "R1 timers", "R0 timers", "R1 watermarks", "R1 event"],
-    [(80, 24), (120, 36)])
-  func `a lesson gets the cards only for what the logs lack`(target: String, size: (Int, Int))
-    throws
-  {
-    let text = "request alice get x\nrun until R1 prepared 1\npoint \(target)\nstop \"Look.\""
-    var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: text)))
-    driver.resize(size.0, size.1)
-    driver.type(" ")
-    let screen = draw(driver.model, driver.size)
-    let logs = try #require(parts(of: driver.model, driver.size).first { $0.name == "logs" }).region
-    let isInLogs = (logs.y..<logs.endY).contains {
-      screen.row($0).contains(where: \.style.isHighlighted)
-    }
-    let needsCards = target == "R1 event"
-    #expect(isInLogs != needsCards && (driver.lines(of: "R1").count > 1) == needsCards)
-    #expect(driver.lines(of: "diagram").isEmpty == (needsCards && size.0 == 80))
+  @Test(arguments: [(80, 24), (120, 36)])
+  func `the slash switches between the diagram and taller logs`(columns: Int, rows: Int) throws {
+    var driver = try driver("ZZZ", columns, rows)
+    let (screen, height) = (draw(driver.model, driver.size), driver.lines(of: "logs").count)
+    driver.type("/")
+    #expect(driver.lines(of: "diagram").isEmpty && driver.lines(of: "logs").count > height)
+    driver.type("/")
+    #expect(draw(driver.model, driver.size) == screen)
   }
 
   @Test func `at 120x36, every stop has the diagram and shows what it points at`() throws {
@@ -225,8 +198,8 @@ import Testing
         guard driver.model.tab == .cluster, !driver.model.display.isBigMode, !isCovered else {
           continue
         }
-        // The logs and the stored values of eight replicas leave no rows for a diagram.
-        if driver.scene.showsValues, driver.model.totalReplicaCount >= 8 { continue }
+        // Two quorums take the place of the diagram.
+        if driver.scene.pointedOverlap != nil { continue }
         stopCount += 1
         #expect(!driver.lines(of: "diagram").isEmpty, "\(name)\n\(driver.render(120, 36).text)")
       }
@@ -235,9 +208,9 @@ import Testing
   }
 
   @Test func `only the replica whose CHECKPOINTs are lost says so without a direction`() throws {
-    let driver = try ScreenDriver("", "lose CHECKPOINT *>R0").withCards
-    #expect(driver.words(of: "R0").contains("CHECKPOINTs lost"))
-    for name in ["R1", "R2", "R3"] { #expect(driver.words(of: name).contains("lost to R0")) }
+    let driver = try ScreenDriver("", "lose CHECKPOINT *>R0")
+    #expect(driver.facts(ofReplica: 0).contains("CHECKPOINTs lost"))
+    for index in 1...3 { #expect(driver.facts(ofReplica: index).contains("lost to R0")) }
   }
 
   @Test(arguments: ["n=16", "K=100 L=200", "batch=3 clients=6", "protocol=vr", "protocol=paxos"])

@@ -255,7 +255,7 @@ import Testing
         .step
         == step)
     driver.press(.character(" "))
-    #expect(driver.model.history.step == end && driver.shows("3/3 Done."))
+    #expect(driver.model.history.step == end && driver.showsStop("3/3 Done."))
     #expect(driver.model.history.breakpoints.count == 1 && driver.model.history.branches.count == 1)
   }
 

@@ -38,7 +38,7 @@ import Testing
   @Test func `single steps stay in the answer, and a command or Esc leaves it`() throws {
     var driver = try ScreenDriver("")
     driver.pressKeys("c O space space right space")
-    driver.expect("3/10 After 1 s")
+    #expect(driver.showsStop("3/10 After 1 s"))
     for keys in ["esc", "1 c", "U"] {
       var copy = driver
       copy.pressKeys(keys)
@@ -56,7 +56,7 @@ import Testing
     copy.pressKeys("space")
     copy.expect("Second.")
     driver.pressKeys("enter enter space")
-    driver.expect("2/10 alice's REQUEST is lost")
+    #expect(driver.showsStop("2/10 alice's REQUEST is lost"))
     driver.press(.pageDown, times: 9)
     driver.expect("Second.")
   }
@@ -104,7 +104,7 @@ import Testing
   @Test func `a forged request is marked, and keeps its letter`() throws {
     var driver = try ScreenDriver("", "misbehave R0 invent-request")
     driver.type("O")
-    driver.expectWholeOutcome(["A is forged, and B is genuine.", "[B ✓"])
+    driver.expectWholeOutcome(["A is forged, and B is genuine.", "[ B executed"])
     driver.press(.escape)
     driver.expect("A◆ is forged")
   }

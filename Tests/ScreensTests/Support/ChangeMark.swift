@@ -36,28 +36,6 @@ extension CellBuffer {
     return marks
   }
 
-  /// Returns the regions of `count` side-by-side replica panes, from below the header to their
-  /// bottom border.
-  func replicaPaneRegions(_ count: Int) -> [Region] {
-    let cornerGlyphs: [Unicode.Scalar] = ["└", "┗", "+", "#"]
-    let bottomBorderRow =
-      (2..<size.rows).first { cornerGlyphs.contains(self[0, $0].glyph) } ?? size.rows - 1
-    return Region(x: 0, y: 1, columns: size.columns, rows: bottomBorderRow).columns(count)
-  }
-
-  /// Returns the log lines in a replica's pane that are highlighted as new.
-  ///
-  /// Lines about rejected messages are left out, because they are always highlighted.
-  func newLogLines(in pane: Region) -> [String] {
-    let innerRegion = pane.inset(by: 1)
-    return lines(of: innerRegion).enumerated().drop { !$0.element.hasPrefix(" events ") }.filter {
-      row, text in
-      self[innerRegion.x, innerRegion.y + row].style.emphasis.contains(.bold)
-        && !text.hasPrefix("✗")
-        && !text.hasPrefix(" ")
-    }.map { $0.element.split(separator: " ").joined(separator: " ") }
-  }
-
   /// Returns the text of each row of a region.
   func lines(of region: Region) -> [String] {
     (region.y..<region.endY).map { y in

@@ -53,10 +53,10 @@ struct ParsedLogGrid {
   init(_ model: Model, _ size: Size) {
     screen = draw(model, size)
     let scene = Scene(model.resized(to: size))
-    let layout = ClusterDrawing(scene: scene).clusterLayout(BodyLayout(scene).tabContent)
+    let layout = ClusterLayout(BodyLayout(scene).tabContent, scene)
     let regions = parts(of: model, size).filter { $0.name == "logs" }.map(\.region)
-    guard let narrowest = regions.last else { return }
-    let grid = LogGridDrawing(scene, width: narrowest.columns, size: layout.rowSize)
+    guard !regions.isEmpty else { return }
+    let grid = layout.logs.grid
     columns = grid.axis.columns
     for region in regions {
       heading = screen.lines(of: region)[0]

@@ -136,11 +136,33 @@ extension ScreenDriver {
   /// Whether the first 40 characters of the current status message appear on the screen.
   var showsNotice: Bool { model.notice.map { shows(String($0.text.prefix(40))) } ?? false }
 
-  /// A copy whose Cluster tab shows the cards below the logs.
-  var withCards: ScreenDriver {
+  /// A copy whose Cluster tab has taller logs in place of the diagram.
+  var withTallLogs: ScreenDriver {
     var copy = self
-    copy.model.display.chosenPicture = .cards
+    copy.model.display.chosenPicture = .tallLogs
     return copy
+  }
+
+  /// Returns the line below the logs once the user has selected a replica, on a wide screen.
+  func facts(ofReplica index: Int) -> String {
+    var copy = self
+    copy.model.returnToTab()
+    copy.model.cursor.tab = .cluster
+    copy.resize(200, 45)
+    copy.model.inspectReplica(ReplicaID(index))
+    return copy.words(of: "log legend")
+  }
+
+  /// The screen with taller logs, and the facts that selecting each replica would show.
+  var textWithFacts: String {
+    ([withTallLogs.text] + (0..<model.totalReplicaCount).map(facts)).joined(separator: "\n")
+  }
+
+  /// Returns all the words of a replica's state window.
+  func state(ofReplica index: Int) -> String {
+    var copy = self
+    copy.command("state R\(index)")
+    return copy.wholeWindowText
   }
 
   var scene: Scene { Scene(model) }

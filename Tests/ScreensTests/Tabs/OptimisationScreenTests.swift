@@ -42,17 +42,16 @@ import Testing
     throws
   {
     var driver = try ScreenDriver("tentative=on reads=fast", "cut COMMIT *>*", "run 500ms")
-      .withCards
     driver.command("request bob get x")
     driver.command("run 200ms")
     for text in [
       screenText(afterTyping: "", driver), screenText(afterTyping: "", driver, 120, 36),
-      screenText(afterTyping: "1z", driver),
+      driver.state(ofReplica: 1),
       screenText(afterTyping: "+", driver),
     ] {
       #expect(text.containsWords("A tentative"), "\(text)")
     }
-    #expect(driver.shows("1 read waiting"))
+    #expect(driver.facts(ofReplica: 1).contains("1 read waiting"))
     #expect(
       driver.plainTextOutput("state R1").contains {
         $0.containsWords("waiting read bob/1 get x (rule read-committed)")
@@ -67,7 +66,7 @@ import Testing
     driver.model.cursor.sequence = SequenceNumber(1)
     for text in [
       screenText(afterTyping: "", driver), screenText(afterTyping: "", driver, 120, 36),
-      screenText(afterTyping: "1z", driver),
+      driver.state(ofReplica: 1),
       screenText(afterTyping: "+", driver),
     ] {
       #expect(
@@ -88,8 +87,8 @@ import Testing
   {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
     #expect(
-      driver.withCards.shows("via DECIDED")
-        && screenText(afterTyping: "3z", driver).contains("via DECIDED"))
+      driver.facts(ofReplica: 3).contains("via DECIDED")
+        && driver.state(ofReplica: 3).contains("via DECIDED"))
     #expect(screenText(afterTyping: "D", driver).containsWords("commit reply 0.9s decided"))
     #expect(
       screenText(afterTyping: "3Q", driver).containsWords(
@@ -238,8 +237,7 @@ import Testing
     throws
   {
     let driver = try ScreenDriver("n=\(n) " + Self.allOptimisations, "crash R1", "run 450ms")
-      .withCards
-    driver.expect("digests only")
+    driver.expect("alice has digests")
     let text = screenText(afterTyping: "Q", driver)
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
@@ -253,12 +251,12 @@ import Testing
   }
 
   @Test func `a link that blocks only one message type is labelled with that type`() throws {
-    var driver = try ScreenDriver("", "cut COMMIT *>* v0", "rule join-weak off").withCards
-    #expect(driver.text.ranges(of: "COMMITs cut").count == 4, "\(driver.text)")
+    var driver = try ScreenDriver("", "cut COMMIT *>* v0", "rule join-weak off")
+    #expect((0..<4).allSatisfy { driver.facts(ofReplica: $0).contains("cut COMMIT v0 to all") })
     driver.command("cut R0>R1")
     #expect(
       driver.render(160, 45).text.contains("v0 COMMITs cut, R0 to R1 cut")
-        && driver.text.ranges(of: "COMMITs cut").count == 2)
+        && (0..<4).count { driver.facts(ofReplica: $0).contains("cut COMMIT v0 to all") } == 2)
   }
 
   @Test func `every tab fits an 80x24 screen after replica faults and a reconfiguration`()

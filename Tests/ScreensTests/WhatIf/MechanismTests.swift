@@ -31,7 +31,7 @@ import Testing
     let stops = try #require(driver.model.presentation.answer).stops
     return stops.dropFirst(2).map { _ in
       driver.type(" ")
-      return driver.words(of: "commentary")
+      return driver.words(of: "lesson").replacing("▌ ", with: "")
     }.joined(separator: "\n")
   }
 

@@ -61,7 +61,7 @@ import Testing
     try driver.ask("btwo byz\nObR0 and R1 honest\nO")
     try checkCaption(driver, "fork")
     let logs = driver.lines(of: "logs")
-    #expect(logs.count == 5 && logs[3].contains("[A!✓") && logs[4].contains("[B!✓"))
+    #expect(logs.count == 5 && logs[3].contains("A !executed") && logs[4].contains("B !executed"))
     #expect(driver.words(of: "quorums").hasPrefix("Why R2 and R3 disagree at seq 1"))
   }
 
@@ -87,7 +87,7 @@ import Testing
     let names = driver.lines(of: "logs").dropFirst().map { row in
       row.prefix { $0 != "[" }.split(separator: " ").joined(separator: " ")
     }
-    #expect(names == ["R0 ◆ v1", "R1-R6 R8-R15 v1", "R7 ✗ v0 crashed"], "\(driver.text)")
+    #expect(names == ["R0 ◆ v1", "R1-R6 R8-R15 v1", "R7 ✗ v0"], "\(driver.text)")
     #expect(!driver.lines(of: "quorums").isEmpty)
   }
 

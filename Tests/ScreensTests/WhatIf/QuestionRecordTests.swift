@@ -70,6 +70,7 @@ import Testing
     try driver.ask("    blose new\nO ")
     #expect(driver.titles == ["lose NEW-VIEWs in view 1", "the lesson"])
     driver.dismissNotice()
+    driver.type("0")
     #expect(driver.timeline().hasPrefix(" the lesson, step") && driver.model.currentQuestion == nil)
   }
 

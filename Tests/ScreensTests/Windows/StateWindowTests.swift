@@ -15,7 +15,7 @@ import Testing
     #expect(driver.lines(of: "window") != firstPage)
     driver.press(.pageUp)
     #expect(driver.lines(of: "window") == firstPage)
-    driver.press(.pageDown, times: 5)
+    driver.press(.pageDown, times: 9)
     driver.expect("this is the end of the text")
     #expect(driver.model.history.step == step)
   }

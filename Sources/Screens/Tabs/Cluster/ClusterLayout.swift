@@ -38,7 +38,11 @@ struct ClusterLayout {
     rest = region
     let sizes = RowSizes(scene, rows: region.rows)
     let count = scene.totalReplicaCount
-    fitsDiagram = sizes.fitsDiagram(rows: region.rows)
+    // An exercise keeps its diagram above the goals, even if the logs must then go side by side.
+    let fitsSplitLogs =
+      scene.isSolvingExercise && region.columns >= Self.leastDiagramColumns
+      && region.rows - (count + 1) >= 1 + (count + 1) / 2
+    fitsDiagram = sizes.fitsDiagram(rows: region.rows) || fitsSplitLogs
     let isWide = region.columns >= Self.leastDiagramColumns || scene.followsScript
     let picture = scene.display.chosenPicture ?? (isWide ? .diagram : .tallLogs)
     let size = picture == .diagram ? sizes.aboveDiagram : sizes.alone
@@ -47,7 +51,9 @@ struct ClusterLayout {
     // The picture of two quorums is the subject of its stop.
     let wantsDiagram =
       picture == .diagram && (scene.pointedOverlap == nil || pointed.includesArrow)
-    let extraRows = logs.factRowCount + (pointed.includesUndrawnMessage ? 1 : 0)
+    let extraRows =
+      logs.factRowCount + (pointed.includesUndrawnMessage ? 1 : 0)
+      + (pointed.includes(.cluster(.legend)) ? 1 : 0)
     // A stop sets its parts apart, as far as all the lesson's stops have the rows for it.
     let gapCount = scene.followsScript ? sizes.spareRows(below: size) - 1 : 0
     if gapCount >= 2 { _ = take(1) }
@@ -55,6 +61,9 @@ struct ClusterLayout {
       placeLogs(leaving: count + 2)
       if pointed.includesUndrawnMessage { clientsRegion = take(1) }
       if gapCount >= 1, rest.rows > sizes.usualDiagramRows + 1 { _ = take(1) }
+      diagramRegion = rest
+    } else if wantsDiagram, fitsSplitLogs, !scene.followsScript {
+      splitLogs(into: 2)
       diagramRegion = rest
     } else {
       let neededRows = pointed.includesClientOrMessage ? 1 : 0
@@ -72,6 +81,12 @@ struct ClusterLayout {
     return top
   }
 
+  private mutating func splitLogs(into gridCount: Int) {
+    let logsPerGrid = (scene.totalReplicaCount + gridCount - 1) / gridCount
+    gridRegions = take(1 + logsPerGrid).columns(gridCount)
+    logs = LogsDrawing(scene, width: gridRegions[gridCount - 1].columns)
+  }
+
   /// Places the logs, their facts and, unless it needs one of the rows to leave, their legend.
   private mutating func placeLogs(leaving rows: Int) {
     let count = scene.totalReplicaCount
@@ -86,9 +101,7 @@ struct ClusterLayout {
       gridRegions = [take(1 + folded.logs.count)]
     } else if !scene.followsScript || rest.rows - 2 >= (count + 1) / 2 {
       let logsPerGrid = max(rest.rows - 2, 1)
-      let gridCount = (count + logsPerGrid - 1) / logsPerGrid
-      gridRegions = take(1 + (count + gridCount - 1) / gridCount).columns(gridCount)
-      logs = LogsDrawing(scene, width: gridRegions[gridCount - 1].columns)
+      splitLogs(into: (count + logsPerGrid - 1) / logsPerGrid)
     }
     factsRegion = take(logs.factRowCount)
     let isRequested = scene.showsFactsOfSelection || scene.pointedItems.includes(.cluster(.legend))
@@ -132,7 +145,9 @@ private struct RowSizes {
   }
 
   var alone: LogRowSize {
-    largest(pitch: scene.display.isBigMode ? 6 : 4, leaving: usualClientRows)
+    // A stop may need a row for the facts about each replica.
+    let rows = scene.followsScript ? min(count, 4) : usualClientRows
+    return largest(pitch: scene.display.isBigMode ? 6 : 4, leaving: rows)
   }
 
   var aboveDiagram: LogRowSize {
@@ -141,7 +156,9 @@ private struct RowSizes {
     // Big mode has the diagram's caption only if a row is left over.
     let size = largest(pitch: 3, leaving: usualDiagramRows - (scene.display.isBigMode ? 1 : 0))
     // The logs grow further only once the diagram is roomy too.
-    let largerSize = largest(pitch: 4, leaving: 5 * count + 4)
+    let largerSize =
+      scene.display.isBigMode
+      ? largest(pitch: 6, leaving: 3 * count + 2) : largest(pitch: 4, leaving: 5 * count + 4)
     return largerSize.pitch > size.pitch ? largerSize : size
   }
 

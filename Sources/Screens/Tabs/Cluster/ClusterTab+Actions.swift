@@ -15,6 +15,9 @@ enum ClusterAction: TabAction {
     case .moveInLog(let direction): Self.moveInLog(direction, &context)
     case .swapDiagram:
       let layout: ClusterLayout = ClusterLayout(context.layout.tabContent, context.scene)
+      guard !context.scene.showsTitle, context.scene.pointedOverlap == nil else {
+        return context.showError("this stop has no diagram")
+      }
       guard layout.fitsDiagram else {
         let key: String = context.scene.keys.name(of: .showTab(.diagram))
         return context.showError("the diagram has no room below the logs; \(key) shows it alone")

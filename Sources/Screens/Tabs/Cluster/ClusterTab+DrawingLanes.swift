@@ -26,7 +26,7 @@ extension ClusterDrawing {
     // A lesson has a row for each of its clients from the start, so that no lane moves.
     let usualRows: Int =
       scene.followsScript
-      ? scene.lessonOutline?.clientCount ?? drawing.usualClientRowCount
+      ? scene.lessonPreview?.clientCount ?? drawing.usualClientRowCount
       : max(drawing.clientRowCount(diagram), drawing.usualClientRowCount)
     let captionRows: Int = scene.shownParts.legend ? 1 : 0
     let rowsPerReplica: Int = rows > 2 * count ? 2 : 1
@@ -146,7 +146,7 @@ extension ClusterDrawing {
     return statuses
   }
 
-  private func clientLabel(_ client: Client, _ diagram: MessageDiagram, width: Int) -> [Span] {
+  func clientLabel(_ client: Client, _ diagram: MessageDiagram, width: Int) -> [Span] {
     let isHighlighted: Bool = scene.highlights.includes(node: .client(client.id))
     let statuses: [[Span]] = statuses(of: client).map { $0.highlighted(if: isHighlighted) }
     let name: Span = scene.nameLabel(of: client.id).highlighted(if: isHighlighted)

@@ -102,12 +102,16 @@ struct CompareDrawing: Drawing {
     // Outside lessons, the diagram starts at a fixed row.
     let fixedTop: Int? =
       scene.isInLesson ? nil : lines.count + max((innerRegion.rows - lines.count) / 3, 2)
-    // Always say whether safety holds. Add any other status text only if enough rows remain for the
+    // Outside stops, always say whether safety holds. Add any other status text only if enough rows remain for the
     // diagram.
     for (kind, remark) in column.remarks {
       let isWarning: Bool =
         kind == .safety && world.gravestViolation != nil
         || kind == .guarantee && world.guarantee.exceedsTolerance
+      let isHidden: Bool =
+        kind == .safety && !scene.shownParts.cluster(.safety)
+        || kind == .guarantee && !scene.shownParts.cluster(.faults)
+      if isHidden, !isWarning { continue }
       let remarkLines: [[Span]] = [Span(remark, isWarning ? .fault : .plain)]
         .highlighted(
           if: kind == .safety && scene.highlights.includes(.cluster(.safety))

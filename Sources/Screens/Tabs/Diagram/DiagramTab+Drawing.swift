@@ -37,8 +37,7 @@ struct DiagramDrawing: Drawing {
       // the bottom row if that row is free, and otherwise in the caption.
       let plot: Region = layout.plotRegion
       let lastTimelineY: Int = layout.nodes.compactMap(layout.y).max() ?? plot.y
-      let showsCost: Bool = !scene.followsScript || scene.pointedItems.includes(.cluster(.cost))
-      let costTexts: [String] = showsCost ? requestCostSummaries(diagram) : []
+      let costTexts: [String] = scene.shownParts.cluster(.cost) ? requestCostSummaries(diagram) : []
       let costStyle: Style = Style.label.highlighted(if: scene.highlights.includes(.cluster(.cost)))
       let hasFreeRow: Bool = lastTimelineY < plot.endY - 1
       if hasFreeRow, !costTexts.isEmpty {
@@ -88,12 +87,14 @@ struct DiagramDrawing: Drawing {
       let label: [Span] =
         switch node {
         case .replica(let id): laneLabel(of: id, n, width: area.columns)
+        case .client(let id) where scene.followsScript:
+          ClusterDrawing(scene: scene).clientLabel(
+            world.clients[id.index], diagram, width: area.columns)
         case .client(let id):
           [
             Span("\(id)", Style(.client, .bold)).highlighted(
               if: scene.highlights.includes(node: node))
           ]
-            + requestLetter(of: id, in: diagram, width: area.columns)
         }
       scene.putLines(&buffer, [label], in: area)
     }

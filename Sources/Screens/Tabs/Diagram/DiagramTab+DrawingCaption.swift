@@ -100,9 +100,14 @@ extension DiagramDrawing {
       captionParts.append(
         kinds.uniqued().map { Span($0.rawValue.lowercased() + " ", Style(Role($0))) })
     }
-    if isTitleLast { captionParts.append(captionParts.removeFirst()) }
+    if scene.followsScript {
+      // On the Cluster tab, the legend of the logs has the label.
+      captionParts[0] = scene.tab == .cluster ? [] : scene.legendLabel
+    } else if isTitleLast {
+      captionParts.append(captionParts.removeFirst())
+    }
     let lines: [[Span]] = (1...captionParts.count).reversed().map {
-      Array(captionParts.prefix($0).joined(separator: ["   "]))
+      Array(captionParts.prefix($0).filter { !$0.isEmpty }.joined(separator: ["   "]))
     }
     return firstFitting(width, lines)
   }
@@ -110,7 +115,7 @@ extension DiagramDrawing {
   /// Says what the diagram leaves out, which a stop without a legend must say too.
   private func omissions(_ diagram: MessageDiagram, _ layout: DiagramLayout) -> [[Span]] {
     var remarks: [[Span]] = []
-    if showsOnlySelectedReplicaVotes {
+    if showsOnlySelectedReplicaVotes, !scene.followsScript || diagram.arrows.count > 1 {
       remarks.append([Span("only votes to or from \(voter)", .muted)])
     }
     let hiddenClientCount: Int = diagram.clients.count { layout.y($0) == nil }

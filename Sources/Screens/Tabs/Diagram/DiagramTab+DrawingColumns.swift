@@ -14,8 +14,8 @@ extension DiagramDrawing {
     -> (MessageDiagram, DiagramLayout)
   {
     var whole: MessageDiagram = unfolded
-    if scene.followsScript, let outline = scene.lessonOutline {
-      whole.removeEmptyColumns(for: outline.unusedPhases)
+    if scene.followsScript, let preview = scene.lessonPreview {
+      whole.removeEmptyColumns(for: preview.unusedPhases)
     }
     let nameWidth: Int = region.columns < 70 ? Self.shortLabelWidth : Self.laneLabelWidth
     var layout: DiagramLayout = DiagramLayout(

@@ -34,7 +34,7 @@ struct LadderDrawing: ClickableDrawing {
     let lanes = laneLayout(layout.rowsRegion, diagram.diagramRows)
     drawDiagramRows(&buffer, layout.namesRegion.y, lanes, diagram)
     drawFilterHeading(&buffer, layout.headingRegion)
-    drawSymbolLegend(&buffer, layout.legendRegion, lanes)
+    if scene.shownParts.legend { drawSymbolLegend(&buffer, layout.legendRegion, lanes) }
     drawScrollBar(&buffer, layout.scrollBar, diagram)
     if let id = scene.selectedInFlightMessage?.id,
       let arrowhead = arrowheadRegion(ofMessage: id, region)

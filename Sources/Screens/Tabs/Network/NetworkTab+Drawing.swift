@@ -132,6 +132,9 @@ struct NetworkDrawing: Drawing {
       return scene.putLines(
         &buffer, [Array(pointedClientLines.joined(separator: ["   "]))], in: row)
     }
+    guard !scene.followsScript else {
+      return scene.putLines(&buffer, [scene.legendLabel + ["  "] + markLegend(picture)], in: row)
+    }
     let hiddenMessagesNote: [Span] =
       picture.hiddenMessageCount > 0
       ? [Span("  \(picture.hiddenMessageCount) not drawn", .muted)] : []

@@ -2,6 +2,7 @@ internal import Language
 internal import Cells
 internal import Evidence
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// Draws the Quorums tab: the votes that each replica holds for one sequence number.
@@ -68,8 +69,10 @@ struct QuorumsDrawing: ClickableDrawing {
       (isFixed ? fitsViewBesideName : content.table.areAllActiveInSameView) ? 0 : 1
     let (heading, below) = remainingRegion.split(top: 1 + viewNumberRowCount)
     remainingRegion = below
-    let (messageCountArea, regionAboveCounts) = remainingRegion.split(
-      bottom: region.rows < 11 ? 0 : 1)
+    let showsCost: Bool = region.rows >= 11 && scene.shownParts.cluster(.cost)
+    let (messageCountArea, regionAboveCounts) = remainingRegion.split(bottom: showsCost ? 1 : 0)
+    // The texts below the table are about one replica, which a stop must have chosen itself.
+    let hasTexts: Bool = !scene.followsScript || scene.lessonDisplay.selectedReplica != nil
     let tableHeight =
       content.prePrepareRows.count + content.replyRows.count
       + content.sections.reduce(0) { $0 + 1 + $1.rows.count }
@@ -79,9 +82,11 @@ struct QuorumsDrawing: ClickableDrawing {
     let maxExplanationHeight = max(regionAboveCounts.rows - tableHeight, region.rows < 10 ? 1 : 2)
     let (missingVotesArea, regionAboveText) = regionAboveCounts.split(
       bottom: isFixed
-        ? min(region.rows / 10 + 1, 3) : min(explanationHeight, maxExplanationHeight, 3))
+        ? min(region.rows / 10 + 1, 3)
+        : min(explanationHeight, maxExplanationHeight, hasTexts ? 3 : 0))
     let (predicatesArea, list) = regionAboveText.split(
-      bottom: predicateRowCount(content, in: regionAboveText, tableRows: tableHeight))
+      bottom: hasTexts ? predicateRowCount(content, in: regionAboveText, tableRows: tableHeight) : 0
+    )
     let columnCount = content.table.columns.count
     let labelWidth =
       (width - 21) / columnCount >= 20 ? 21 : (width - 18) / columnCount >= 8 ? 18 : 12
@@ -115,8 +120,9 @@ struct QuorumsDrawing: ClickableDrawing {
     )
     let arrows = text(glyphs.arrowUp) + text(glyphs.arrowDown)
     let rangeText = "\(arrows) seq \(first)-\(last)"
+    let keyHints = scene.followsScript ? [] : [rangeText, "\(arrows) \(first)-\(last)", arrows]
     buffer.put(
-      firstFitting(layout.labelWidth - 1, [rangeText, "\(arrows) \(first)-\(last)", arrows]),
+      firstFitting(layout.labelWidth - 1, keyHints),
       at: layout.heading.origin, style: .label)
     for index in layout.visibleColumns {
       let column = table.columns[index]
@@ -154,7 +160,7 @@ struct QuorumsDrawing: ClickableDrawing {
   /// brackets.
   private func columnHeading(_ column: QuorumColumn, width: Int) -> [Span] {
     let id = column.replica
-    let isFocused = id == scene.replica && !column.isTwin
+    let isFocused = id == scene.replica && !column.isTwin && !scene.followsScript
     var spans = [
       Span(
         isFocused ? "[\(id)]" : " \(column.name)",

@@ -77,7 +77,7 @@ struct QuorumsTab: TabDefinition {
     QuorumsDrawing(scene: scene, tab: self, sequence: scene.cursor.sequence)
   }
 
-  func requiredHistoryData(on display: Display) -> [HistoryLookup] { [.costs] }
+  var requiredHistoryData: [HistoryLookup] { [.costs] }
 
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .quorums, context.world.supports(.certificates) else { return }

@@ -69,6 +69,7 @@ import Testing
         let phaseName = isExecuted ? "executed" : phase == .empty ? "no proposal" : phase.name
         phasesSeen.insert(phaseName)
         let cell = try #require(grid.rows[replica.id.index][1])
+        try #require(cell.details.count > 1, "\(screenText)")
         #expect(
           cell.details[0] == (phase == .empty && !isExecuted ? "" : phaseName),
           "\(replica.id): \(phaseName)\n\(screenText)")
@@ -147,16 +148,15 @@ import Testing
   @Test func `a click selects a replica's row in big mode (for projectors)`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.press(.character("+"))
-    _ = driver.model.update(.resize(Size(columns: 83, rows: 22)))
-    let position = Position(
-      x: 3, y: ParsedLogGrid(driver.model, Size(columns: 83, rows: 22)).rows[2].y + 1)
+    driver.resize(100, 28)
+    let position = Position(x: 3, y: driver.logGrid.rows[2].y + 1)
     _ = driver.model.update(.mouse(MouseEvent(.left, at: position)))
     #expect(driver.model.replica == ReplicaID(2))
   }
 }
 
 extension ScreenDriver {
-  /// Returns the region of a replica's pane at the given screen size.
+  /// Returns the region of the label of a replica's lane at the given screen size.
   func pane(of replica: ReplicaID, _ columns: Int, _ rows: Int) -> Region? {
     parts(of: model, Size(columns: columns, rows: rows)).first { $0.name == "\(replica)" }?.region
   }

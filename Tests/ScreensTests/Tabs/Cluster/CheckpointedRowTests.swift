@@ -29,12 +29,10 @@ import Testing
   }
 
   @Test
-  func `a lagging replica's pane shows a log entry that other replicas have already discarded`()
+  func `a lagging replica's log shows an entry that other replicas have already discarded`()
     throws
   {
     let driver = try ScreenDriver("K=1 L=2", "cut COMMIT *>R3", "cut CHECKPOINT *>R3", "run 900ms")
-      .withCards
     #expect(driver.logGrid[1] == ["─", "─", "─", "A="])
-    #expect(driver.words(of: "R3").contains("1 A prepared"))
   }
 }

@@ -9,27 +9,17 @@ import Testing
   /// Returns a driver in which R1 pre-prepared request A in view 1, R2 did so in view 2, and R3 in
   /// the current view 3.
   private func driver() throws -> ScreenDriver {
-    var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*").withCards
+    var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*")
     driver.pressKeys(") ) )")
     return driver
   }
 
-  @Test func `a replica's pane shows the view number for a phase reached in an earlier view`()
-    throws
-  {
-    let driver = try driver()
-    #expect(driver.words(of: "R1").contains(#/pre-prepared\W+in view 1/#), "\(driver.text)")
-    #expect(driver.words(of: "R2").contains(#/pre-prepared\W+in view 2/#), "\(driver.text)")
-    #expect(!driver.words(of: "R3").contains("in view"))
-  }
-
-  @Test(arguments: [("N", "A pre-prep. v1"), ("1 z", "A pre-prepared v1")])
-  func `a request that was pre-prepared in an earlier view is labelled with that view, as in v1`(
-    _ keys: String, _ label: String
-  ) throws {
+  @Test func `the Network tab and the state window name the earlier view`() throws {
     var driver = try driver()
-    driver.pressKeys(keys)
-    driver.expect(label)
+    #expect(driver.state(ofReplica: 1).contains("A pre-prepared in view 1"))
+    #expect(driver.state(ofReplica: 2).contains("A pre-prepared in view 2"))
+    driver.pressKeys("N")
+    driver.expect("A pre-prep. v1")
   }
 
   @Test func `the logs mark a phase that was reached in an earlier view`() throws {
@@ -45,15 +35,13 @@ import Testing
   }
 
   @Test(arguments: [("vr", "logged", "in view 0"), ("paxos", "accepted", "in ballot 0")])
-  func `in VR and Multi-Paxos, a replica's pane names the view or ballot of an older log entry`(
+  func `in VR and Multi-Paxos, a replica's state names the view or ballot of an older log entry`(
     _ protocolName: String, _ phase: String, _ expectedViewText: String
   ) throws {
     let driver = try ScreenDriver(
       "protocol=\(protocolName)", "run until R1 \(phase) 1", "crash R0", "fire R1 view-change"
-    ).withCards
-    #expect(
-      driver.words(of: "R1").contains(expectedViewText)
-        && !driver.words(of: "R2").contains(expectedViewText),
-      "\(driver.text)")
+    )
+    #expect(driver.state(ofReplica: 1).contains(expectedViewText), "\(driver.state(ofReplica: 1))")
+    #expect(!driver.state(ofReplica: 2).contains("A \(phase) \(expectedViewText)"))
   }
 }

@@ -32,35 +32,6 @@ import Testing
     #expect(driver.render(columns, rows).text.contains("Why R3 has not prepared seq 1"))
   }
 
-  @Test(arguments: ScreenRenderingTests.sizes)
-  func `clicking a phase in a replica's pane opens the Why window for that replica`(
-    _ columns: Int, _ rows: Int
-  ) throws {
-    var driver = try ScreenshotState.request.driver().withCards
-    driver.resize(columns, rows)
-    for id in driver.model.world.machines {
-      driver.press(.escape, .character("C"))
-      let paneRegion = try #require(driver.pane(of: id, columns, rows))
-      let y =
-        paneRegion.y
-        + (try #require(driver.lines(of: "\(id)").firstIndex { $0.contains("prepared") }))
-      driver.click(Position(x: paneRegion.x + 9, y: y))
-      guard let cell = driver.model.shownWindow(WhyWindow.self)?.cell else {
-        Issue.record("no window for \(id)")
-        continue
-      }
-      #expect(
-        cell.milestone == .committed && cell.sequence == SequenceNumber(1)
-          && driver.model.replica == id)
-      driver.press(.escape, .escape)
-      driver.click(Position(x: paneRegion.x + (paneRegion.columns >= 28 ? 5 : 1), y: y))
-      #expect(
-        driver.model.tabTakesKeys && driver.model.notice?.text.contains("seq 1 selected") == true)
-      driver.press(.character("Q"))
-      #expect(driver.model.shownSequence == cell.sequence)
-    }
-  }
-
   @Test func `every cell of the Why window can be selected with a click`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.resize(100, 28)
@@ -81,30 +52,6 @@ import Testing
     let step = driver.model.history.step
     driver.click(Position(x: 50, y: 18))
     #expect(driver.model.history.step == step)
-  }
-
-  @Test
-  func `clicking a message in a replica's pane selects the replica; clicking again shows details`()
-    throws
-  {
-    var driver = try ScreenshotState.request.driver().withCards
-    driver.resize(100, 28)
-    driver.press(.character("0"))
-    let buffer = driver.render(100, 28)
-    let pane = buffer.replicaPaneRegions(4)[2]
-    let lines = buffer.lines(of: pane)
-    let row = try #require(
-      lines.firstIndex { $0.contains("← P") })
-    let position = Position(x: pane.x + 8, y: pane.y + row)
-    driver.click(position)
-    #expect(driver.model.replica == ReplicaID(2) && driver.model.tab == .cluster)
-    driver.click(position)
-    #expect(driver.model.tab == .message)
-    let id = try #require(driver.model.messageTab.messageID)
-    let wasReceived = driver.traceEvents.contains {
-      if case .receive(id, _, _, .replica(ReplicaID(2)), _) = $0.kind { true } else { false }
-    }
-    #expect(wasReceived)
   }
 }
 

@@ -45,7 +45,7 @@ import Testing
       }
     }
     #expect(mismatchCount > 0)
-    #expect(driver.withCards.render(200, 45).text.contains("now holds "))
+    #expect(driver.state(ofReplica: 2).contains("now holds A"), "\(driver.state(ofReplica: 2))")
     driver.press(.character("Q"), .character("2"), .up)
     #expect(
       driver.render(160, 45).text.contains(

@@ -101,20 +101,15 @@ import Testing
     Issue.record("no line was folded")
   }
 
-  @Test func `a replica's event list merges STATUS messages into one line but keeps PRE-PREPAREs`()
+  @Test func `a replica's recent events leave out STATUS messages until the user expands them`()
     throws
   {
-    var driver = try driver()
-    driver.press(.character("3"), .character("z"))
-    let text = driver.render(120, 120).text
-    #expect(text.contains(#/\d+ STATUS/#), "\(text)")
-    #expect(!text.contains("resend timer\n"))
-    // A response to a STATUS keeps its own line if the replica accepted it, as R3 did with the
-    // resent PRE-PREPARE.
-    #expect(text.contains("PRE-PREPARE"), "\(text)")
-    driver.press(.character(";"))
-    let expandedText = driver.render(120, 120).text
-    #expect(
-      expandedText.split(separator: "\n").count { $0.contains("STATUS") } > 2, "\(expandedText)")
+    var driver = try ScreenDriver(
+      "", "partition R0 R1 R2 alice | R3", "run 4s", "heal", "run until R3 executed 1", "run 1s")
+    // A response to a STATUS stays if the replica accepted it, as R3 did with the PRE-PREPARE.
+    let events = try #require(driver.state(ofReplica: 3).split(separator: "Recent events").last)
+    #expect(events.contains("got PRE-PREPARE") && !events.contains("STATUS"), "\(events)")
+    driver.type(";")
+    #expect(driver.state(ofReplica: 3).contains("sent STATUS"))
   }
 }

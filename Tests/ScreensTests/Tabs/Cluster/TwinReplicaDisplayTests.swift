@@ -125,16 +125,15 @@ import Testing
   func `when a replica stops running as two copies, the second copy disappears from the tabs`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var driver = try ScreenDriver().withCards
+    var driver = try ScreenDriver()
     driver.command("twin R3 R1 alice | R0 R2 bob")
     driver.command("run 200ms")
     #expect(driver.viewChangeDetails.contains(Self.secondCopyNamePattern))
-    for tabLetter in ["C", "Q"] {
-      driver.press(.character(Character(tabLetter)))
-      #expect(
-        driver.render(columns, rows).text.contains(Self.secondCopyNamePattern), "\(tabLetter)")
-    }
+    #expect(driver.facts(ofReplica: 3).contains(#/R3' \w pre/#))
+    driver.type("Q")
+    #expect(driver.render(columns, rows).text.contains(Self.secondCopyNamePattern))
     driver.command("honest R3")
+    #expect(!driver.facts(ofReplica: 3).contains(#/R3' \w pre/#))
     for tabLetter in ["C", "Q", "V"] {
       driver.press(.character(Character(tabLetter)))
       #expect(

@@ -18,7 +18,7 @@ struct DrawnDiagram {
     let scene = driver.scene
     let (drawing, cluster) = (DiagramDrawing(scene: scene), ClusterDrawing(scene: scene))
     let region = BodyLayout(scene).tabContent
-    let areas = cluster.clusterLayout(region)
+    let areas = ClusterLayout(region, scene)
     let (diagram, layout) =
       scene.tab == .diagram
       ? drawing.fittedDiagram(in: region)

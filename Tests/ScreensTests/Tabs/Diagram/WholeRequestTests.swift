@@ -112,13 +112,13 @@ import Testing
     try driver.click(on: "alice")
     #expect(driver.model.cursor.client == ClientID(0))
     driver.type("/")
-    #expect(driver.lines(of: "diagram").isEmpty && driver.shows("┌ R2 backup"))
+    #expect(driver.lines(of: "diagram").isEmpty)
     driver.type("/i")
     try expectGolden(driver.render(80, 24), "rounds-crash-80x24-ascii")
   }
 
   @Test func `a large cluster has the diagram only on a large screen`() throws {
-    var driver = try ScreenDriver("n=7")
+    var driver = try ScreenDriver("n=10")
     #expect(driver.lines(of: "diagram").isEmpty)
     driver.resize(120, 36)
     driver.expect("pre-prepare prepare commit")

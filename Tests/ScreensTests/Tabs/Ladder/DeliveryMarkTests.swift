@@ -20,14 +20,14 @@ import Testing
 
   @Test(arguments: scenarios.indices)
   func
-    `a vote has the same status symbol in the log, the sequence diagram and the quorum table`(
+    `a vote has the same status symbol in the sequence diagram and the quorum table`(
       _ index: Int
     ) throws
   {
     var driver = try ScreenDriver()
     for line in Self.scenarios[index] { driver.command(line) }
-    // Turn off the merging of log lines, so that each message has its own line.
-    driver.press(.character(";"), .character("z"))
+    // Expand the STATUS messages, so that each message has its own row.
+    driver.press(.character(";"))
     var symbolsSeen: Set<String> = []
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
@@ -35,12 +35,8 @@ import Testing
         .history.recentEvents.last?.map(\.kind) ?? []
       {
         let scene = Scene(driver.model)
-        let line = ClusterDrawing(scene: scene).logLines(of: .replica(to), width: 40, atMost: 40)
-          .first {
-            $0.messageID == id && $0.verdictMark != nil
-          }
-        let symbolInLog = try #require(line?.verdictMark?.text)
-        symbolsSeen.insert(symbolInLog)
+        let symbol = scene.resultSymbol(result).text
+        symbolsSeen.insert(symbol)
         // The Ladder tab draws the status symbol at the head of the message's arrow.
         let diagram = driver.model.ladderTabDrawing.fullSequenceDiagram
         let inFlight = Dictionary(driver.model.world.inFlight.map { ($0.id, $0) }) { first, _ in
@@ -51,7 +47,7 @@ import Testing
             let outcome = diagram.cachedChunks.outcome(
               of: copy, diagramRow, upTo: step, inFlight: inFlight)
             #expect(
-              text(scene.glyph(of: outcome.category)) == symbolInLog, "#\(id) at step \(step)")
+              text(scene.glyph(of: outcome.category)) == symbol, "#\(id) at step \(step)")
           }
         }
         let voteKinds: [VoteKind] = [.prepare, .commit]
@@ -67,7 +63,7 @@ import Testing
             ? slot?.matchingPrepareCount(in: worldBefore.settings) ?? 0
               >= worldBefore.settings.voteThresholds.prepares
             : slot?.matchingCommitCount() ?? 0 >= worldBefore.settings.voteThresholds.quorum
-          #expect(symbolInLog == (hadQuorum ? "+" : "✓"), "#\(id) at step \(step)")
+          #expect(symbol == (hadQuorum ? "+" : "✓"), "#\(id) at step \(step)")
         }
         let events = driver.model.history.traceEvents(in: 1...step).joined()
         let table = QuorumTable(n, in: driver.model.world, strays: Array(events))
@@ -75,7 +71,7 @@ import Testing
           voteStatus.digest == message.digest, voteStatus.view == message.view
         else { continue }
         #expect(
-          text(driver.model.quorumsTabDrawing.glyph(voteStatus)) == symbolInLog,
+          text(driver.model.quorumsTabDrawing.glyph(voteStatus)) == symbol,
           "#\(id) at step \(step): \(voteStatus.state)")
       }
     }

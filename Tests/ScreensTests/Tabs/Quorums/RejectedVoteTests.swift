@@ -31,9 +31,9 @@ import Testing
   }
 
   @Test func `a digest that matches no request is shown as "made-up", not in hexadecimal`() throws {
-    var driver: ScreenDriver = try ScreenDriver("").withCards
+    var driver: ScreenDriver = try ScreenDriver("")
     driver.pressKeys("2 e right right")
-    driver.expect("→ PREPARE made-up")
+    #expect(driver.state(ofReplica: 2).contains("sent PREPARE for made-up"))
     driver.pressKeys("Q")
     driver.expect("made-up = no request", "► made-up #7")
     let world: World = driver.model.world

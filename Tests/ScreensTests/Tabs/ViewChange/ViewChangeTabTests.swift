@@ -156,13 +156,9 @@ import Testing
     var driver = try ScreenDriver("")
     driver.resize(100, 28)
     driver.pressKeys("+ 2 f")
-    #expect(
-      driver.scene.world.clusterView.view == View(0) && driver.words(of: "view").hasPrefix("view"))
+    #expect(driver.words(of: "header").hasPrefix("view 0 primary R0"), "\(driver.screenText)")
     driver.pressKeys("3 f")
-    #expect(
-      driver.scene.world.clusterView.view == View(1)
-        && driver.words(of: "view").hasPrefix("to view"))
-    driver.expect("view-changes ●○○")
+    #expect(driver.words(of: "header").hasPrefix("view 0 ► 1 "), "\(driver.screenText)")
   }
 
   static func driverInState(_ name: String) throws -> ScreenDriver {

@@ -1,6 +1,7 @@
 import Cells
 import GoldenSupport
 import Language
+import PBFT
 import Scenarios
 import SeedSupport
 import Simulation
@@ -8,8 +9,8 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Lessons on a small screen` {
-  private static let sizes = [(80, 24), (70, 20), (60, 18), (44, 16)]
+@Suite struct `Every stop of every lesson, also on a small screen` {
+  private static let sizes = [(80, 24), (120, 36), (70, 20), (60, 18), (44, 16)]
 
   private static func paths() throws -> [String] {
     try ["demos", "demos/exercises"].flatMap { folder in
@@ -27,7 +28,6 @@ import Testing
 
   /// Presses Space through the pages of the current stop, and checks that they hold all its text.
   private func readStop(_ driver: inout ScreenDriver, _ context: String) throws -> Int {
-    driver.model.notice = nil
     let scene = driver.scene
     let drawing = LessonDrawing(scene: scene)
     let details = drawing.questionOrAssignmentLines(width: 10_000).map(\.text).joined().filter {
@@ -51,26 +51,59 @@ import Testing
     return pageCount
   }
 
-  @Test(arguments: sizes)
-  func `all text and every choice of every stop can be reached`(columns: Int, rows: Int) throws {
-    var (stopCount, pageCount) = (0, 0)
-    // The introduction has the most stops, and only lesson 32 has one that takes two pages at 70x20.
-    let kept = ["demos/0-introduction.pbft", "demos/32-byzantine-fault-compared.pbft"]
-    let others = try Self.paths().filter { !kept.contains($0) }
-    for path in kept + Sweep.sample(others, offset: rows) {
-      var driver = try ScreenDriver.demo(path)
-      driver.resize(columns, rows)
-      let lesson = try #require(driver.model.lesson)
-      for stop in 0..<(lesson.taskStopIndex.map { $0 + 1 } ?? lesson.stopCount) {
-        driver.type(" ")
-        try #require(
-          driver.model.lesson?.reachedStops.count == stop + 1, "\(path) stop \(stop + 1)")
-        pageCount += try readStop(&driver, "\(path) stop \(stop + 1)")
-        stopCount += 1
-      }
+  private func expectPointedItemsAreVisible(_ driver: ScreenDriver, _ context: String) {
+    let model = driver.model.withPointedWords
+    for target in model.currentLessonDisplay.highlights {
+      #expect(
+        model.invisibleItem(of: target) == nil, "\(context): \(target.text)\n\(driver.screenText)")
     }
-    #expect(stopCount > Sweep.threshold(450))
-    #expect((pageCount > stopCount) == (columns < 80))
+  }
+
+  /// The introduction has the most stops, and goes back in time.
+  private static func lessons(offset: Int) throws -> [Scenario] {
+    let kept = ["demos/0-introduction.pbft"]
+    let others = Sweep.sample(try paths().filter { !kept.contains($0) }, offset: offset)
+    return try (kept + others).map { try Scenario(parsing: Checkout.text(of: $0)) }
+      + Sweep.sample(ScreenDriver.lectureParts(), offset: offset)
+  }
+
+  @Test(arguments: sizes)
+  func `each stop shows what it points at, and its whole text, also after a crash and Space`(
+    columns: Int, rows: Int
+  ) throws {
+    var (stopCount, pageCount) = (0, 0)
+    for scenario in try Self.lessons(offset: rows) {
+      let lesson = Lesson(scenario)
+      var driver = try ScreenDriver(lesson: lesson)
+      driver.resize(columns, rows)
+      var places: Set<[Int]> = []
+      for stop in 0..<(lesson.taskStopIndex.map { $0 + 1 } ?? lesson.stopCount) {
+        let context = "\(scenario.title ?? scenario.narrations(for: .screen)[0]), stop \(stop + 1)"
+        var digression = driver
+        // While a question is open, a letter may begin the answer.
+        _ = digression.model.change { try? $0.perform(.crash) }
+        digression.model.presentation.leaveScript()
+        digression.model.presentation.turn(toPage: .max)
+        for var shown in [digression, driver] {
+          shown.type(" ")
+          shown.model.finishHistoryScans()
+          try #require(shown.model.lesson?.reachedStops.count == stop + 1, "\(context)")
+          #expect(shown.scene.followsScript, "\(context)")
+          expectPointedItemsAreVisible(shown, context)
+          pageCount += try readStop(&shown, context)
+          stopCount += 1
+          driver = shown
+        }
+        if driver.model.tab == .cluster, rows >= 24, lesson.preview.value.lastSequence.number <= 5 {
+          let grid = driver.logGrid
+          places.insert([grid.columns[0].x, grid.columns[0].width] + grid.rows.map(\.y))
+        }
+      }
+      #expect(places.count <= 1, "the logs move in \(scenario.title ?? "a part"): \(places)")
+    }
+    #expect(stopCount > Sweep.threshold(900))
+    if columns >= 80 { #expect(pageCount == stopCount) }
+    if columns < 60 { #expect(pageCount > stopCount) }
   }
 
   @Test func `the smallest screen shows all three choices of a long question`() throws {
@@ -89,7 +122,7 @@ import Testing
     let (step, firstPage) = (driver.model.history.step, driver.words(of: "lesson"))
     driver.press(.pageDown)
     #expect(
-      driver.model.history.step == step && driver.words(of: "lesson").hasSuffix("C to all. ▌ ▌"))
+      driver.model.history.step == step && driver.words(of: "lesson").hasSuffix("to all."))
     driver.press(.backspace)
     #expect(driver.model.history.step == step && driver.words(of: "lesson") == firstPage)
     driver.press(.backspace)

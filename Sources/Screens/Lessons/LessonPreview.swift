@@ -7,7 +7,7 @@ internal import Simulation
 /// What a lesson's whole run needs of the screen, so that all its stops can have one layout.
 ///
 /// It comes from playing the lesson on a copy.
-struct LessonOutline: Sendable {
+struct LessonPreview: Sendable {
   /// The first stop that changes a view or points at one.
   private(set) var firstStopWithViews: Int?
   /// The first stop that moves a watermark or points at one.
@@ -19,18 +19,17 @@ struct LessonOutline: Sendable {
   private(set) var clientCount: Int = 0
   /// The phases of which the lesson sends no message.
   private(set) var unusedPhases: Set<Message.Kind>
-  /// Whether the lesson has traffic, or more steps than are worth playing in advance.
-  private(set) var isLong: Bool = false
+  private(set) var hasTraffic: Bool = false
 
-  /// These steps take about as long as a key may.
+  /// These steps take about as long as a key may. The rest of a longer lesson is left out.
   private static let maxStepCount: Int = 3_000
 
   init(_ scenario: Scenario) {
     let replication = scenario.configuration.settings.protocol
     unusedPhases = Set(replication.normalCaseKinds + replication.viewChangeKinds)
-    isLong = !play(scenario)
+    let isComplete = play(scenario)
     // The student's own run goes on from an exercise's last stop.
-    if isLong || scenario.exercise != nil { unusedPhases = [] }
+    if !isComplete || scenario.exercise != nil { unusedPhases = [] }
     for (stop, settings) in scenario.displaySettingsByStop.enumerated() {
       let pointed = LessonHighlights(settings.highlights, in: replication)
       lastSequence = pointed.sequences.reduce(lastSequence, max)
@@ -55,9 +54,12 @@ struct LessonOutline: Sendable {
       }
       // The lesson reports a line that fails when it gets there, and then goes on.
       while (try? operation?.proceed(in: &history, for: &stepBudget)) == false {
-        if stepBudget <= 0 { return false }
+        guard stepBudget <= 0 else { continue }
+        lastSequence = max(lastSequence, history.world.lastSequence)
+        return false
       }
-      guard history.world.loadInterval == nil else { return false }
+      hasTraffic = history.world.loadInterval != nil
+      if hasTraffic { return false }
       guard line.statement.isLessonStop else { continue }
       note(history.world, at: stop)
       stop += 1
@@ -77,7 +79,7 @@ struct LessonOutline: Sendable {
     unusedPhases = unusedPhases.filter { kind in
       world.copiesSent(like: LinkPattern(from: nil, to: nil, only: MessageFilter(kind))) == 0
     }
-    if world.hasChangedView { noteViews(at: stop) }
+    if world.hasLeftFirstView { noteViews(at: stop) }
     if world.hasMovedWatermarks { noteWatermarks(at: stop) }
   }
 
@@ -92,7 +94,7 @@ struct LessonOutline: Sendable {
 
 extension World {
   /// Whether a replica has left the first view, or is leaving it.
-  var hasChangedView: Bool {
+  var hasLeftFirstView: Bool {
     machines.compactMap(viewStatus).contains { !$0.isActive || $0.view > View(0) }
   }
 
