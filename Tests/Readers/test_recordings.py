@@ -57,7 +57,7 @@ class AnimationTest(BrowserTest):
           const rows = [...document.querySelectorAll("g[transform]")].filter((row) => getComputedStyle(row).display !== "none");
           return rows.map((row) => [row.getAttribute("transform"), row.textContent]);
         """
-        for fraction, words in ((0.01, "view0"), (0.99, "view1")):
+        for fraction, words in ((0.01, "1of4"), (0.99, "4of4")):
             rows = self.browser.execute_script(read, fraction)
             self.save_picture(f"animation-{fraction}")
             self.assertEqual(len(dict(rows)), len(rows), "two rows are shown in one place")

@@ -43,8 +43,9 @@ class WebPageTest(BrowserTest):
         self.assertEqual(self.step(), 0)
 
         def step_on_screen(*options):
-            screen = run(os.environ["PBFTSCOPE"], "shot", demo, *options)
-            return int(re.search(r"\bstep +(\d+)/", screen)[1])
+            # A stop has no time bar, but the picture's title names the step.
+            picture = run(os.environ["PBFTSCOPE"], "shot", demo, "--format", "svg", *options)
+            return int(re.search(r"<title[^<]*\bstep (\d+)", picture)[1])
 
         for stop in (1, 2, 3, 4):
             self.press(Keys.SPACE if stop % 2 else Keys.PAGE_DOWN)
@@ -95,8 +96,12 @@ class WebPageTest(BrowserTest):
     def test_the_logs_show_each_replicas_own_window(self):
         self.open(export("9-checkpoints", "9-checkpoints.html"), "#stop-7")
         rows = ["".join(row.split()) for row in self.find(".logs table").text.splitlines()]
-        self.assertRegex(rows[1], r"^R0★v0─+▼\[C✓D✓▽··\]h=2H=6$")
-        self.assertRegex(rows[2], r"^R1v0─+▼\[····\]h=4H=8$")
+        self.assertRegex(rows[1], r"^R0★─+▼\[C✓D✓▽··\]h=2H=61of3CHECKPOINTs$")
+        self.assertRegex(rows[2], r"^R1─+▼\[····\]h=4H=8$")
+        # A lesson's page has no legend, but that of a run does.
+        self.open(export("demos/pictures/logs.scenario", "logs.html"))
+        self.press(Keys.END)
+        self.assertIn("view 0", self.find(".heading").text)
         fills = [self.find(f".logs {part} .cell.executed").value_of_css_property("background-color") for part in ("table", "p")]
         self.assertEqual(fills[0], fills[1])
         self.assertNotEqual(fills[0], self.find(".logs .cell.free").value_of_css_property("background-color"))

@@ -92,7 +92,9 @@ extension Model {
 
   /// Applies a lesson stop's display settings to the summaries, and its highlights if `isAtStop`.
   package mutating func useDisplaySettings(ofStop index: Int, isAtStop: Bool) {
-    let settings: LessonDisplaySettings? = lesson?.displaySettingsByStop[index]
+    // A mere list of commands is shown as free play.
+    let settings: LessonDisplaySettings? =
+      lesson?.isTaught == true ? lesson?.displaySettingsByStop[index] : nil
     teachingAids.exportedLessonDisplay = isAtStop ? settings : settings?.withoutHighlights
   }
 }
