@@ -146,7 +146,7 @@ extension Model {
   mutating func animate(_ animation: StepAnimation) {
     let showsMessages: Bool =
       tab == .network || tab == .diagram
-      || tab == .cluster && ClusterDrawing(scene: Scene(self)).showsDiagram
+      || tab == .cluster && ClusterDrawing(scene: Scene(self)).offersDiagram
     guard preferences.showsAnimations, showsMessages, !display.isPlainMode,
       animation.start != world.now
     else { return }

@@ -38,13 +38,8 @@ struct ClusterLayout {
     rest = region
     let sizes = RowSizes(scene, rows: region.rows)
     let count = scene.totalReplicaCount
-    // An exercise keeps its diagram above the goals, even if the logs must then go side by side.
-    let fitsSplitLogs =
-      scene.isSolvingExercise && region.columns >= Self.leastDiagramColumns
-      && region.rows - (count + 1) >= 1 + (count + 1) / 2
-    fitsDiagram = sizes.fitsDiagram(rows: region.rows) || fitsSplitLogs
-    let isWide = region.columns >= Self.leastDiagramColumns || scene.followsScript
-    let picture = scene.display.chosenPicture ?? (isWide ? .diagram : .tallLogs)
+    fitsDiagram = Self.fitsDiagram(region, scene)
+    let picture = Self.picture(region, scene)
     let size = picture == .diagram ? sizes.aboveDiagram : sizes.alone
     logs = LogsDrawing(scene, width: region.columns, size: size)
     let pointed = scene.pointedItems
@@ -62,7 +57,7 @@ struct ClusterLayout {
       if pointed.includesUndrawnMessage { clientsRegion = take(1) }
       if gapCount >= 1, rest.rows > sizes.usualDiagramRows + 1 { _ = take(1) }
       diagramRegion = rest
-    } else if wantsDiagram, fitsSplitLogs, !scene.followsScript {
+    } else if wantsDiagram, Self.splitsLogsForDiagram(region, scene) {
       splitLogs(into: 2)
       diagramRegion = rest
     } else {
@@ -73,6 +68,28 @@ struct ClusterLayout {
       placeLogs(leaving: neededRows)
       clientsRegion = take(max(neededRows, sizes.usualClientRows))
     }
+  }
+
+  /// Returns whether the diagram is shown, unless a stop needs its rows; this lays nothing out.
+  static func offersDiagram(_ region: Region, _ scene: Scene) -> Bool {
+    picture(region, scene) == .diagram && fitsDiagram(region, scene)
+  }
+
+  private static func picture(_ region: Region, _ scene: Scene) -> ClusterPicture {
+    let isWide = region.columns >= leastDiagramColumns || scene.followsScript
+    return scene.display.chosenPicture ?? (isWide ? .diagram : .tallLogs)
+  }
+
+  private static func fitsDiagram(_ region: Region, _ scene: Scene) -> Bool {
+    RowSizes(scene, rows: region.rows).fitsDiagram(rows: region.rows)
+      || splitsLogsForDiagram(region, scene)
+  }
+
+  /// An exercise keeps its diagram above the goals, even if the logs must then go side by side.
+  private static func splitsLogsForDiagram(_ region: Region, _ scene: Scene) -> Bool {
+    let count = scene.totalReplicaCount
+    return scene.isSolvingExercise && !scene.followsScript && region.columns >= leastDiagramColumns
+      && region.rows - (count + 1) >= 1 + (count + 1) / 2
   }
 
   private mutating func take(_ rows: Int) -> Region {

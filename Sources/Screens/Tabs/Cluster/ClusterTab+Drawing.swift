@@ -9,9 +9,7 @@ internal import Simulation
 struct ClusterDrawing: Drawing {
   let scene: Scene
 
-  var showsDiagram: Bool {
-    !ClusterLayout(BodyLayout(scene).tabContent, scene).diagramRegion.isEmpty
-  }
+  var offersDiagram: Bool { ClusterLayout.offersDiagram(BodyLayout(scene).tabContent, scene) }
 
   func parts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
     let layout: ClusterLayout = ClusterLayout(bodyLayout.tabContent, scene)
