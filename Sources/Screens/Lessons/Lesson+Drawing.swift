@@ -134,7 +134,10 @@ struct LessonDrawing: Drawing {
   /// A phrase such as ` (look at R1)`, which names the lesson's highlighted items for displays that
   /// cannot show highlights.
   var highlightDescription: String {
-    let highlights = scene.lessonDisplay.highlights
+    // Plain mode has no legend.
+    let highlights = scene.lessonDisplay.highlights.filter {
+      !scene.display.isPlainMode || $0 != .cluster(.legend)
+    }
     return highlights.isEmpty
       ? "" : " (look at \(highlights.map(\.phrase).joined(separator: ", and at ")))"
   }
