@@ -35,7 +35,7 @@ extension LogPager {
       for var page in candidates {
         let cellCount = page.parts.count { $0.foldWidth == nil && $0.slotWidth == nil }
         page.cellWidth = min((width - spare - page.width) / cellCount, widestCell(nameWidth))
-        if page.cellWidth >= least { return withoutHiddenParts(page) }
+        if page.cellWidth >= least { return page }
       }
     }
     return nil
@@ -96,11 +96,11 @@ extension LogPager {
   }
 
   /// Without watermarks, a stop has only the sequence numbers that it has reached.
-  private func withoutHiddenParts(_ wholePage: LogPage) -> LogPage {
+  func withoutHiddenParts(_ wholePage: LogPage) -> LogPage {
     guard !scene.shownParts.watermarks else { return wholePage }
     var page = wholePage
     let last = max(world.lastHonestSequence.number, pinned.reduce(followed, max))
     page.parts.removeAll { $0.sequences.lowerBound.number > last }
-    return page
+    return page.parts.isEmpty ? wholePage : page
   }
 }

@@ -70,7 +70,9 @@ struct LogPager: Drawing {
     self.pinned = pinned.map(\.number)
   }
 
-  var page: LogPage { pageOfWideCells ?? widened(pageWithWindow ?? pageWithCurrentWork) }
+  var page: LogPage {
+    withoutHiddenParts(pageOfWideCells ?? widened(pageWithWindow ?? pageWithCurrentWork))
+  }
 
   var isNarrow: Bool { width < 46 }
 
