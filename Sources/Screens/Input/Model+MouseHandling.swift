@@ -24,6 +24,7 @@ extension Model {
   private mutating func click(_ position: Position) throws(InputRefusal) -> UpdateEffect {
     notice = nil
     lesson?.restartConfirmation = nil
+    teachingAids.hasAskedToQuit = false
     switch target(at: position) {
     case .replica(let id): try selectOrOpenMenu { $0.inspectReplica(id) }
     case .client(let id): try selectOrOpenMenu { $0.selectClient(id) }

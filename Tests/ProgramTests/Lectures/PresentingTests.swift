@@ -227,6 +227,8 @@ import TmuxSupport
     var model = program.model
     for key: Character in ["q", " ", "q"] { #expect(model.update(.key(.character(key))) == .none) }
     #expect(model.notice?.text == "press q again to end the lecture")
+    _ = model.update(.mouse(MouseEvent(.left, at: Position(x: 0, y: 0))))
+    #expect(model.update(.key(.character("q"))) == .none)
     #expect(model.update(.key(.character("q"))) == .quit)
   }
 
