@@ -26,7 +26,8 @@ import Testing
     return String(text.filter { $0 != " " }.trimmingPrefix(counter))
   }
 
-  /// Presses Space through the pages of the current stop, and checks that they hold all its text.
+  /// Presses Space through the pages of the current stop, and checks that they hold all its text,
+  /// and that the first one shows what the stop points at.
   private func readStop(_ driver: inout ScreenDriver, _ context: String) throws -> Int {
     let scene = driver.scene
     let drawing = LessonDrawing(scene: scene)
@@ -38,13 +39,17 @@ import Testing
     let choices = isAnswered ? [] : scene.activeQuiz?.question.choices ?? []
     var (read, pageCount) = ("", 0)
     while true {
-      let page = panelText(driver)
+      // The words for a small screen take several trial drawings, so all checks share them.
+      var shown = driver
+      shown.model = driver.model.withPointedWords
+      if pageCount == 0 { expectPointedItemsAreVisible(shown, context) }
+      let page = panelText(shown)
       #expect(choices.allSatisfy { page.contains($0.filter { $0 != " " }) }, "\(context): \(page)")
       #expect(isAnswered || page.hasSuffix(details), "\(context): \(page)")
       read += isAnswered ? page : String(page.dropLast(details.count))
       pageCount += 1
       guard case .move(.page) = driver.model.spaceJob else { break }
-      #expect(driver.words(of: "footer").contains("space more"), "\(context)")
+      #expect(shown.words(of: "footer").contains("space more"), "\(context)")
       driver.type(" ")
     }
     #expect(read == text + (isAnswered ? details : ""), "\(context)")
@@ -52,11 +57,22 @@ import Testing
   }
 
   private func expectPointedItemsAreVisible(_ driver: ScreenDriver, _ context: String) {
-    let model = driver.model.withPointedWords
+    let model = driver.model
     for target in model.currentLessonDisplay.highlights {
       #expect(
         model.invisibleItem(of: target) == nil, "\(context): \(target.text)\n\(driver.screenText)")
     }
+  }
+
+  /// Presses Space, which must lead to the stop with this index, and returns the count of its pages.
+  private func goOnAndRead(_ stop: Int, _ driver: inout ScreenDriver, _ context: String) throws
+    -> Int
+  {
+    driver.type(" ")
+    driver.model.finishHistoryScans()
+    try #require(driver.model.lesson?.reachedStops.count == stop + 1, "\(context)")
+    #expect(driver.scene.followsScript, "\(context)")
+    return try readStop(&driver, context)
   }
 
   /// The introduction has the most stops, and goes back in time.
@@ -77,23 +93,20 @@ import Testing
       var driver = try ScreenDriver(lesson: lesson)
       driver.resize(columns, rows)
       var places: Set<[Int]> = []
-      for stop in 0..<(lesson.taskStopIndex.map { $0 + 1 } ?? lesson.stopCount) {
+      let stops = 0..<(lesson.taskStopIndex.map { $0 + 1 } ?? lesson.stopCount)
+      let stopsAfterCrash = Sweep.sample(stops, offset: rows)
+      for stop in stops {
         let context = "\(scenario.title ?? scenario.narrations(for: .screen)[0]), stop \(stop + 1)"
-        var digression = driver
-        // While a question is open, a letter may begin the answer.
-        _ = digression.model.change { try? $0.perform(.crash) }
-        digression.model.presentation.leaveScript()
-        digression.model.presentation.turn(toPage: .max)
-        for var shown in [digression, driver] {
-          shown.type(" ")
-          shown.model.finishHistoryScans()
-          try #require(shown.model.lesson?.reachedStops.count == stop + 1, "\(context)")
-          #expect(shown.scene.followsScript, "\(context)")
-          expectPointedItemsAreVisible(shown, context)
-          pageCount += try readStop(&shown, context)
-          stopCount += 1
-          driver = shown
+        if stopsAfterCrash.contains(stop) {
+          var digression = driver
+          // While a question is open, a letter may begin the answer.
+          _ = digression.model.change { try? $0.perform(.crash) }
+          digression.model.presentation.leaveScript()
+          digression.model.presentation.turn(toPage: .max)
+          _ = try goOnAndRead(stop, &digression, context + ", after a crash")
         }
+        pageCount += try goOnAndRead(stop, &driver, context)
+        stopCount += 1
         if driver.model.tab == .cluster, rows >= 24, lesson.preview.value.lastSequence.number <= 5 {
           let grid = driver.logGrid
           places.insert([grid.columns[0].x, grid.columns[0].width] + grid.rows.map(\.y))
@@ -101,7 +114,7 @@ import Testing
       }
       #expect(places.count <= 1, "the logs move in \(scenario.title ?? "a part"): \(places)")
     }
-    #expect(stopCount > Sweep.threshold(900))
+    #expect(stopCount > Sweep.threshold(450))
     if columns >= 80 { #expect(pageCount == stopCount) }
     if columns < 60 { #expect(pageCount > stopCount) }
   }
