@@ -204,8 +204,9 @@ extension Model {
 
   /// Handles the Escape key, and returns false if it has changed nothing.
   ///
-  /// It dismisses the first of these that is active: a window, an answer, a quiz, a hint, the zoom, the introductory
-  /// tour, a search or a selection. If none is active, it returns to the Cluster tab.
+  /// It dismisses the first of these that is active: a window, an answer, a quiz, a hint, the zoom,
+  /// the introductory tour, a search or a selection. If none is active, it returns to the Cluster
+  /// tab.
   private mutating func handleEscape() -> Bool {
     if presentation.isOutcomeOpen {
       presentation.dismissOutcome()

@@ -93,8 +93,8 @@ extension Model {
   /// Applies a lesson stop's display settings to the summaries, and its highlights if `isAtStop`.
   package mutating func useDisplaySettings(ofStop index: Int, isAtStop: Bool) {
     // A mere list of commands is shown as free play.
-    let settings: LessonDisplaySettings? =
-      lesson?.isTaught == true ? lesson?.displaySettingsByStop[index] : nil
-    teachingAids.exportedLessonDisplay = isAtStop ? settings : settings?.withoutHighlights
+    guard let lesson, lesson.isTaught else { return teachingAids.exportedLessonDisplay = nil }
+    let settings: LessonDisplaySettings = lesson.displaySettingsByStop[index]
+    teachingAids.exportedLessonDisplay = isAtStop ? settings : settings.withoutHighlights
   }
 }

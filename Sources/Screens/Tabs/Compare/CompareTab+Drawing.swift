@@ -102,8 +102,8 @@ struct CompareDrawing: Drawing {
     // Outside lessons, the diagram starts at a fixed row.
     let fixedTop: Int? =
       scene.isInLesson ? nil : lines.count + max((innerRegion.rows - lines.count) / 3, 2)
-    // Outside stops, always say whether safety holds. Add any other status text only if enough rows remain for the
-    // diagram.
+    // Outside stops, always say whether safety holds. Add any other status text only if enough rows
+    // remain for the diagram.
     for (kind, remark) in column.remarks {
       let isWarning: Bool =
         kind == .safety && world.gravestViolation != nil
