@@ -21,7 +21,9 @@ struct LessonPreview: Sendable {
   private(set) var unusedPhases: Set<Message.Kind>
   private(set) var hasTraffic: Bool = false
 
-  /// These steps take about as long as a key may. The rest of a longer lesson is left out.
+  /// These steps take about as long as a key may.
+  ///
+  /// The rest of a longer lesson is left out.
   private static let maxStepCount: Int = 3_000
 
   init(_ scenario: Scenario) {

@@ -29,7 +29,7 @@ extension ScreenDriver {
     return driver
   }
 
-  /// Returns whether a stop is shown, given as its counter and its text, such as `2/3 Look.`
+  /// Returns whether a stop is shown, given as its counter and its text, as in `2/3 Look`.
   ///
   /// The counter is in the title or, once the user has left the script, before the caption.
   func showsStop(_ stop: String) -> Bool {

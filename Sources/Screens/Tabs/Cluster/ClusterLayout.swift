@@ -14,8 +14,9 @@ enum ClusterPicture: Sendable {
 /// In free play, they depend only on the screen, the number of replicas and the user's choice.
 struct ClusterLayout {
   private(set) var logs: LogsDrawing
-  /// The log grid, split into several only if there are more replicas than rows. A stop that has
-  /// no room for two grids has none.
+  /// The log grid, split into several only if there are more replicas than rows.
+  ///
+  /// A stop that has no room for two grids has none.
   private(set) var gridRegions: [Region] = []
   /// The rows for the facts that a lesson points at, and that have no room beside the logs.
   private(set) var factsRegion: Region = Region(size: .zero)
@@ -134,8 +135,9 @@ struct ClusterLayout {
 private struct RowSizes {
   private let scene: Scene
   private let count: Int
-  /// The rows for the logs and what is below them. A lesson's longer captions do not count, so that
-  /// the logs have one height at all its stops.
+  /// The rows for the logs and what is below them.
+  ///
+  /// A lesson's longer captions do not count, so that the logs have one height at all its stops.
   private let usualRows: Int
 
   init(_ scene: Scene, rows: Int) {
