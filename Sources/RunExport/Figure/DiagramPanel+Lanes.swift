@@ -11,9 +11,31 @@ extension DiagramPanel {
     lanes.flatMap { node -> [String] in
       let nameMarkup: String = writer.text(
         "\(node)", at: Point(x: 0, y: y(node) + 4), size: 14, isBold: true)
-      return [nameMarkup]
+      return [nameMarkup] + requestLetter(of: node)
         + markupForShownSteps(of: node) { lifelineAndCrashMarks(of: node, at: $0).line }
     }
+  }
+
+  /// Returns the letter of a client's request, which a web page shows from the request's proposal.
+  ///
+  /// A static figure has the letters in its legend.
+  private func requestLetter(of node: Principal) -> [String] {
+    guard writer.isForWebPage, case .client(let id) = node else { return [] }
+    let proposals: [(step: Int, digest: Digest)] = layout.flights.compactMap { flight in
+      guard let batch = flight.arrow.message.proposedBatch,
+        batch.requests.contains(where: { $0.client == id }),
+        !clusterRecording.world.forgedDigests.contains(batch.digest)
+      else { return nil }
+      return (flight.sendStep, batch.digest)
+    }
+    // The lane has room for one letter.
+    guard let first = proposals.min(by: { $0.step < $1.step }),
+      proposals.allSatisfy({ $0.digest == first.digest })
+    else { return [] }
+    let letter: String = writer.text(
+      clusterRecording.formatter.name(of: first.digest), at: Point(x: 64, y: y(node) + 4),
+      colour(ofRequest: first.digest), isBold: true, isCentred: true)
+    return [SVGWriter.shown(letter, from: first.step)]
   }
 
   /// The SVG for the crash and restart marks, which is drawn on top of the arrows.
@@ -45,8 +67,8 @@ extension DiagramPanel {
       guard distinctDrawings.count > 1 else { return distinctDrawings[index].markup }
       let endStep: Int? =
         index + 1 < distinctDrawings.count ? distinctDrawings[index + 1].step : nil
-      return
-        "<g\(SVGWriter.visibilityAttribute(from: distinctDrawings[index].step, until: endStep))>\(distinctDrawings[index].markup)</g>"
+      return SVGWriter.shown(
+        distinctDrawings[index].markup, from: distinctDrawings[index].step, until: endStep)
     }
   }
 

@@ -16,14 +16,17 @@ struct DiagramPanel {
   /// The nodes that get a lifeline, from top to bottom.
   let lanes: [Principal]
   let writer: SVGWriter
+  /// Whether the panel is on the web page of a lesson, which names a phase once it has begun.
+  private let isInLesson: Bool
   private let headings: [String]
   static let faintAttribute: String = " opacity=\"0.55\""
   let layout: HorizontalLayout
 
   init(
     _ recordedDiagram: RecordedDiagram, of clusterRecording: ClusterRecording, lanes: [Principal],
-    writer: SVGWriter
+    writer: SVGWriter, isInLesson: Bool = false
   ) {
+    self.isInLesson = isInLesson
     (self.recordedDiagram, self.clusterRecording, self.lanes, self.writer) = (
       recordedDiagram, clusterRecording, lanes, writer
     )
@@ -101,14 +104,20 @@ struct DiagramPanel {
       guard writer.isForWebPage, isUnusual || column.firstStep != nil,
         let step = column.firstStep
           ?? layout.flights.first(where: { $0.column == index && $0.endX > x })?.sendStep
-      else { return heading }
-      return "<g\(SVGWriter.visibilityAttribute(from: step))>\(heading)</g>"
+      else { return isInLesson && column.kind != nil ? onceBegun(heading, column: index) : heading }
+      return SVGWriter.shown(heading, from: step)
     }
     let times: [String] = layout.ticks.map { x, time in
       writer.text(
         "\(time.roundedSecondsText) s", at: Point(x: x, y: baseline), .muted, isCentred: true)
     }
     return [writer.group(.muted, path)] + phaseHeadings + times
+  }
+
+  /// Shows a column's heading from the first message of this phase or a later one.
+  private func onceBegun(_ heading: String, column: Int) -> String {
+    let firstStep: Int? = layout.flights.filter { $0.column >= column }.map(\.sendStep).min()
+    return firstStep.map { SVGWriter.shown(heading, from: $0) } ?? ""
   }
 
   /// Shades a wait, and puts an ellipsis above each line where columns are folded.
@@ -188,8 +197,11 @@ struct DiagramPanel {
     guard let conflictingDigest = diagram.digestIfDisputed(of: arrow) else {
       return diagram.hasPhaseColour(arrow) ? FigureColour(Role(arrow.message.kind)) : .plain
     }
-    return FigureColour(
-      Role(request: clusterRecording.formatter.labelledDigests.firstIndex(of: conflictingDigest)))
+    return colour(ofRequest: conflictingDigest)
+  }
+
+  func colour(ofRequest digest: Digest) -> FigureColour {
+    FigureColour(Role(request: clusterRecording.formatter.labelledDigests.firstIndex(of: digest)))
   }
 
   /// Returns the SVG for a circled letter (A, B, …) that shows which of several conflicting

@@ -75,6 +75,11 @@ struct SVGWriter {
       "<path d=\"M\(corner.text)l\(side) \(side)m0 -\(side)l-\(side) \(side)\" stroke-width=\"\(width)\"/>"
   }
 
+  /// Returns markup that the web page shows from step `first` up to, but excluding, `end`.
+  static func shown(_ markup: String, from first: Int, until end: Int? = nil) -> String {
+    "<g\(visibilityAttribute(from: first, until: end))>\(markup)</g>"
+  }
+
   /// Returns the attribute that makes the web page show an element from step `first` up to, but
   /// excluding, `end`.
   static func visibilityAttribute(from first: Int, until end: Int? = nil) -> String {
