@@ -16,17 +16,17 @@ struct DiagramPanel {
   /// The nodes that get a lifeline, from top to bottom.
   let lanes: [Principal]
   let writer: SVGWriter
-  /// Whether the panel is on the web page of a lesson, which names a phase once it has begun.
-  private let isInLesson: Bool
+  /// Whether the panel is on a web page with stops, which names a phase once it has begun.
+  private let hasStops: Bool
   private let headings: [String]
   static let faintAttribute: String = " opacity=\"0.55\""
   let layout: HorizontalLayout
 
   init(
     _ recordedDiagram: RecordedDiagram, of clusterRecording: ClusterRecording, lanes: [Principal],
-    writer: SVGWriter, isInLesson: Bool = false
+    writer: SVGWriter, hasStops: Bool = false
   ) {
-    self.isInLesson = isInLesson
+    self.hasStops = hasStops
     (self.recordedDiagram, self.clusterRecording, self.lanes, self.writer) = (
       recordedDiagram, clusterRecording, lanes, writer
     )
@@ -104,7 +104,7 @@ struct DiagramPanel {
       guard writer.isForWebPage, isUnusual || column.firstStep != nil,
         let step = column.firstStep
           ?? layout.flights.first(where: { $0.column == index && $0.endX > x })?.sendStep
-      else { return isInLesson && column.kind != nil ? onceBegun(heading, column: index) : heading }
+      else { return hasStops && column.kind != nil ? onceBegun(heading, column: index) : heading }
       return SVGWriter.shown(heading, from: step)
     }
     let times: [String] = layout.ticks.map { x, time in

@@ -49,7 +49,7 @@ extension RunExporter {
       data.templates += Self.diagramTemplates(
         ofCluster: index, recordingsByPart.map { $0[index] },
         numberedFrom: data.firstStepRangeIndex,
-        isInLesson: hasStops)
+        hasStops: hasStops)
     }
     var tabModel: Model = model
     try visitFrames(
@@ -86,7 +86,7 @@ extension RunExporter {
   /// A diagram can hold several arrows for one message: for example, one to show while the message
   /// is in flight and one to show after its delivery.
   private static func diagramTemplates(
-    ofCluster index: Int, _ parts: [ClusterRecording], numberedFrom first: Int, isInLesson: Bool
+    ofCluster index: Int, _ parts: [ClusterRecording], numberedFrom first: Int, hasStops: Bool
   )
     -> [String]
   {
@@ -96,7 +96,7 @@ extension RunExporter {
     let lanes: [Principal] = parts.participants
     let panels: [[DiagramPanel]] = parts.map { part in
       (part.diagrams.isEmpty ? [part.emptyDiagram] : part.diagrams + part.wholeDiagrams).map {
-        DiagramPanel($0, of: part, lanes: lanes, writer: writer, isInLesson: isInLesson)
+        DiagramPanel($0, of: part, lanes: lanes, writer: writer, hasStops: hasStops)
       }
     }
     let legend: [String] = FigureLegend(of: panels.flatMap { $0 }, writer: writer).entries.map {
