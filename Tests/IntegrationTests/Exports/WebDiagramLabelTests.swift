@@ -5,11 +5,11 @@ import Testing
 @Suite struct `The diagram on a lesson's web page` {
   private static let requests = "request alice append x a\nrequest bob append x b\n"
 
-  /// Returns the bold labels that the first diagram shows at the lesson's stops.
-  private func labelsByStop(_ scenario: String) throws -> [[String]] {
+  /// Returns the bold labels that a diagram, counted from 1, shows at the lesson's stops.
+  private func labelsByStop(_ scenario: String, diagram number: Int = 1) throws -> [[String]] {
     let html = try ExportedRun(scenario: scenario).text(.html)
     let diagram = try #require(
-      html.components(separatedBy: "<svg class=\"diagram\"").dropFirst().first)
+      html.components(separatedBy: "<svg class=\"diagram\"").dropFirst(number).first)
     let label = /(?:<g data-steps="(\d+)">)?<text [^>]*font-weight="bold"[^>]*>([^<]+)</
     let labels = diagram.components(separatedBy: "</svg>")[0].matches(of: label)
     let stops = try ExportedRun.webPageContent(in: html).frames.filter { $0[3] is Int }
@@ -42,5 +42,33 @@ import Testing
         + "run 100ms\nsay \"A conflict.\"\nstop")
     let labels = try #require(stops.last).joined(separator: " ")
     #expect(labels.contains("alice A bob B R0"))
+  }
+
+  @Test func `gives a client no letter for a request that was forged in its name`() throws {
+    let stops = try labelsByStop(
+      """
+      misbehave R0 invent-request
+      request alice append x a
+      run 300ms
+      say "Forged."
+      stop
+      """)
+    let labels = try #require(stops.last).joined(separator: " ")
+    #expect(labels.contains("pre-prepare alice R0"))
+  }
+
+  @Test func `gives a client no letter when two of its requests are proposed`() throws {
+    let stops = try labelsByStop(
+      """
+      request alice append x a
+      run 1s
+      request alice append x b
+      forge R0>R1 PRE-PREPARE v0 n2 alice/1
+      run 300ms
+      say "Both."
+      stop
+      """, diagram: 2)
+    let labels = try #require(stops.last).joined(separator: " ")
+    #expect(labels.contains("commit alice R0"))
   }
 }
