@@ -40,19 +40,16 @@ struct AttackReplay {
     return world
   }
 
-  /// Returns the state just after a step, and commands that continue from there with equal timing.
-  func split(after step: Int) -> (world: World, commands: [Command]) {
-    let world: World = step == start.step ? start : world(after: step)
-    let commands: [Command] = steps.filter { step == start.step || $0.endStep > step }.map {
+  /// Returns the state just after a step, and the later commands with their times.
+  func split(after step: Int) -> (world: World, entries: [RecordedRun.Entry]) {
+    let entries: [RecordedRun.Entry] = steps.filter { step == start.step || $0.endStep > step }.map
+    {
       switch $0.command {
-      case .run, .runUntil:
-        .run(
-          Duration(
-            microseconds: $0.endTime.microseconds - max($0.before.now, world.now).microseconds))
-      default: $0.command
+      case .run, .runUntil: RecordedRun.Entry(nil, at: $0.endTime, step: $0.endStep)
+      default: RecordedRun.Entry($0.command, at: $0.before.now, step: $0.endStep)
       }
     }
-    return (world, commands)
+    return (step == start.step ? start : world(after: step), entries)
   }
 
   /// Returns the two quorums that decided differently about a sequence number.

@@ -21,7 +21,7 @@ extension AttackSentences {
     let (rules, node): (String, String) = (
       subject(of: control), difference.node?.description ?? "the cluster"
     )
-    let matter: String = control.rules.count == 1 ? "matters" : "matter"
+    let matter: String = agreeing("matter", with: control.rules.count)
     let claim: String =
       control.startsLate ? "\(rules) \(matter) to the attack" : "\(rules) first \(matter)"
     let opening: String = followsItsStep ? "this is where \(claim):" : claim
@@ -49,11 +49,11 @@ extension AttackSentences {
 
       let others: [ReplicaID] = replay.events.compactMap { event in
         event.step > difference.step && event.restartedReplica != nil
-          && NodeAction.all(in: replay.events(at: event.step)).contains(.forget(loss))
+          && replay.events(at: event.step).comparedActions.contains(.forget(loss))
           ? event.restartedReplica : nil
       }
       return "continue where it stopped. Without the rule, \(formatter.reason(loss))"
-        + (others.isEmpty ? "" : "; the same will happen to \(list(others))")
+        + (others.isEmpty ? "" : "; the same will happen to \(others.allNames)")
     case (.send?, _) where difference.isRestartFromDisk: return "continue where it stopped"
     case (.decline?, let added), (nil, let added):
       return (added.map(phrase) ?? "accept it") + reason
@@ -101,10 +101,10 @@ extension AttackSentences {
       difference.addedActions.allSatisfy({ if case .decline = $0 { true } else { false } }),
       let action = difference.preventedActions.first
     else { return nil }
-    if case .reach(.prePrepared, _, _) = action { return nil }
+    if case .reach(.prePrepared, _, _, _) = action { return nil }
     let state: World = control.replay.world(after: difference.step + control.rules.count)
     let votes: VoteCount? =
-      if case .enter = action { state.viewChangeVotes(at: id) } else {
+      if case .enterView = action { state.viewChangeVotes(at: id) } else {
         action.sequence.flatMap { state.progress(of: $0, at: id).votes }
       }
     guard let votes else { return nil }

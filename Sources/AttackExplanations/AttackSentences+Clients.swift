@@ -54,9 +54,10 @@ extension AttackSentences {
       }
       return "\(client.id) has sent \(name) \(pluralised(client.retryCount + 1, "time")) and has "
         + (client.replies.isEmpty
-          ? "no reply" : "heard only from \(list(client.replies.map(\.replica)))")
+          ? "no reply" : "heard only from \(client.replies.map(\.replica).allNames)")
         + (executors.isEmpty
-          ? ", as no correct replica has executed it" : ", although \(list(executors)) executed it")
+          ? ", as no correct replica has executed it"
+          : ", although \(executors.allNames) executed it")
     }
   }
 }

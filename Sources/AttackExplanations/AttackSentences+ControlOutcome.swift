@@ -61,7 +61,8 @@ extension AttackSentences {
     guard (1..<world.cluster.quorum).contains(Set(voters).count) else { return nil }
     return
       "only \(clause(voters, "vote")) for \(name(of: digest)) in \(formatter.label(view)), too few to prepare it there"
-      + (departed.isEmpty ? "" : " (\(list(departed)) stopped voting on asking for the next view)")
+      + (departed.isEmpty
+        ? "" : " (\(departed.allNames) stopped voting on asking for the next view)")
   }
 
   /// Describes the first view whose primary hears of other requests in the other run.

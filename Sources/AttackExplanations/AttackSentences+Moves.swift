@@ -17,7 +17,7 @@ extension AttackSentences {
     let links: [LinkPattern] = commands.compactMap(\.faultyLinks)
     return switch commands[0] {
     case .fire(.replica, _):
-      timeoutDescriptions(in: steps.flatMap(\.events)).map(\.text).joined(separator: ", and ")
+      timeoutClause(steps)
         + (steps[0].before.hasImminentMessage ? " while messages are still in flight" : "")
     case .cut(let cutLinks) where cutLinks.bothWays:
       isolationClause(links) + inFlightException(to: links, in: steps[0].before)
@@ -49,6 +49,13 @@ extension AttackSentences {
     case .load: "the automatic requests stop"
     default: steps.map { Narrator(world).clauses($0.events)[0] }.joined(separator: "; ")
     }
+  }
+
+  /// A timer that is fired by hand need not start a view change, as in a replica that recovers.
+  private func timeoutClause(_ steps: [Step]) -> String {
+    let clauses: [String] = timeoutDescriptions(in: steps.flatMap(\.events)).map(\.text)
+    return clauses.isEmpty
+      ? formatter.clause(for: steps[0].command) : clauses.joined(separator: ", and ")
   }
 
   // MARK: Requests
@@ -142,7 +149,7 @@ extension AttackSentences {
   private func receiversPhrase(_ forgeries: [Forgery]) -> String {
     grouped(forgeries, by: \.to).map { receiver, copies in
       copies.contains { $0.claim != nil }
-        ? "\(receiver) (as \(list(copies.map { $0.claim ?? $0.from })))"
+        ? "\(receiver) (as \(copies.map { $0.claim ?? $0.from }.allNames))"
         : "\(receiver)" + (copies.count > 1 ? " \(copies.count) times" : "")
     }.joinedAsList()
   }

@@ -17,7 +17,7 @@ extension AttackSentences {
       "\(start.protocolName) runs on \(start.cluster.replicaCount) replicas (f = \(start.cluster.faultsTolerated)), "
       + "and \(start.settings.primary(of: view)) is the \(formatter.terms.primary) of \(formatter.label(view))"
       + ((1...3).contains(pending.count)
-        ? "; \(pending.joinedAsList()) \(pending.count == 1 ? "is" : "are") pending." : ".")
+        ? "; \(pending.joinedAsList()) \(agreeing("are", with: pending.count)) pending." : ".")
   }
 
   /// Describes the moves and their effects in chronological order.

@@ -39,23 +39,22 @@ extension AttackSentences {
   /// Describes the view-change timeouts, grouped by the requested view, as in `R1 and R2 time out
   /// and ask for view 1`.
   func timeoutDescriptions(in events: [TraceEvent]) -> [EffectDescription] {
-    var expiredTimers: [(replica: ReplicaID, view: View?, step: Int)] = []
-    for event in events {
-      switch event.kind {
-      case .timerFired(.replica(let replica), .viewChange):
-        expiredTimers.append((replica, nil, event.step))
-      case .observed(_, .view(let view, active: false, _))
-      where event.step == expiredTimers.last?.step:
-        expiredTimers[expiredTimers.count - 1].view = view
-      default: break
-      }
+    let timeouts: [(replica: ReplicaID, view: View, step: Int)] = actions(in: events).compactMap {
+      guard case .askForView(let view, .timeout) = $0.kind, let id = $0.replica else { return nil }
+      return (id, view, $0.step)
     }
-    return grouped(expiredTimers, by: \.view).map { view, timers in
-      let replicas: [ReplicaID] = timers.map(\.replica)
-      let viewChangePhrase: String =
-        view.map { " and \(verb("ask", for: replicas)) for \(formatter.label($0))" } ?? ""
-      return ("\(clause(replicas, "time")) out\(viewChangePhrase)", timers[timers.count - 1].step)
+    return grouped(timeouts, by: \.view).map { view, timeouts in
+      let replicas: [ReplicaID] = timeouts.map(\.replica)
+      return (
+        "\(clause(replicas, "time")) out and \(verb("ask", for: replicas)) for \(formatter.label(view))",
+        timeouts[timeouts.count - 1].step
+      )
     }
+  }
+
+  /// Returns the actions in the events of several steps, other than those of a second copy.
+  func actions(in events: [TraceEvent]) -> [NodeAction] {
+    events.grouped(by: \.step).flatMap(\.actions).filter { !$0.isOfTwin }
   }
 
   /// Describes the timeouts and new views, or only the last view of a long series.
@@ -71,36 +70,37 @@ extension AttackSentences {
   /// Says which log each replica of VR has when it has recovered from the loss of its disk.
   func recoveryDescriptions(in events: [TraceEvent]) -> [EffectDescription] {
     guard formatter.protocol.hasRecovery, let n = attackedSequence else { return [] }
-    return events.compactMap { event in
-      guard case .observed(.replica(let id), .view(_, active: true, _)) = event.kind,
-        replay.world(after: event.step - 1).summary(of: id).isRecovering
+    return actions(in: events).compactMap { action in
+      guard case .enterView = action.kind, let id = action.replica,
+        replay.world(after: action.step - 1).summary(of: id).isRecovering
       else { return nil }
       let entry: String =
-        replay.world(after: event.step).progress(of: n, at: id).digest.map(name) ?? "nothing"
+        replay.world(after: action.step).progress(of: n, at: id).digest.map(name) ?? "nothing"
       return (
         "\(id) copies the log in the responses, with \(entry) at \(n.label), and completes recovery",
-        event.step
+        action.step
       )
     }
   }
 
   /// Describes tentative executions, rollbacks, state transfers and changes of membership.
   private func stateDescriptions(in events: [TraceEvent]) -> [EffectDescription] {
-    let changes: [(replica: ReplicaID, verb: String, object: String, step: Int)] = events.compactMap
-    { event in
-      guard case .observed(.replica(let id), let observation) = event.kind, !world.isFaulty(id)
-      else { return nil }
-      switch observation {
-      case .executedTentatively(let execution) where describedSequences.contains(execution.sequence):
-        return (id, "execute", "\(name(of: execution.batch.digest)) tentatively", event.step)
-      case .rolledBack(let execution):
-        return (id, "roll", "\(name(of: execution.batch.digest)) back", event.step)
-      case .transferred(let n, _):
-        return (id, "install", "a fetched state for \(n.label)", event.step)
-      case .epoch(let members):
+    let changes: [(replica: ReplicaID, verb: String, object: String, step: Int)] = actions(
+      in: events
+    ).compactMap { action in
+      guard let id = action.replica, !world.isFaulty(id) else { return nil }
+      switch action.kind {
+      case .executeTentatively(let n, let digest) where describedSequences.contains(n):
+        return (id, "execute", "\(name(of: digest)) tentatively", action.step)
+      case .rollBack(_, let digest): return (id, "roll", "\(name(of: digest)) back", action.step)
+      case .installState(let n):
+        return (id, "install", "a fetched state for \(n.label)", action.step)
+      case .enterEpoch:
+        guard case .observed(_, .epoch(let members)) = action.source.kind else { return nil }
         return (
           id, "learn",
-          "that \(list(members.replicas)) are the members after \(members.since.label)", event.step
+          "that \(members.replicas.allNames) are the members after \(members.since.label)",
+          action.step
         )
       default: return nil
       }
@@ -128,17 +128,14 @@ extension AttackSentences {
     -> [EffectDescription]
   {
     let progress: [(entry: LogReport.Entry, replica: ReplicaID, isExecuted: Bool, step: Int)] =
-      events.compactMap { event in
-        guard case .observed(.replica(let id), let observation) = event.kind, !world.isFaulty(id)
-        else { return nil }
-        switch observation {
-        case .phase(reportedPhase, let view, n, let digest, _):
-          return (.init(digest: digest, view: view), id, false, event.step)
-        case .executedBatch(n, let digest):
-          return (
-            .init(digest: digest, view: latestView(of: n, at: id, by: event.step)), id, true,
-            event.step
-          )
+      actions(in: events).compactMap { action in
+        guard let id = action.replica, !world.isFaulty(id) else { return nil }
+        switch action.kind {
+        case .reach(reportedPhase, let view, n, let digest):
+          return (.init(digest: digest, view: view), id, false, action.step)
+        case .executeBatch(n, let digest, _):
+          let view: View? = latestView(of: n, at: id, by: action.step)
+          return (.init(digest: digest, view: view), id, true, action.step)
         default: return nil
         }
       }

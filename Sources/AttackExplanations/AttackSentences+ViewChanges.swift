@@ -109,7 +109,7 @@ extension AttackSentences {
     let senders: [ReplicaID] = start.reports.map(\.sender)
     let sources: String = start.newView == nil ? "log" : Message.Kind.viewChange.rawValue
     let formation: String =
-      "\(opening) from the \(sources)\(Set(senders).count == 1 ? "" : "s") of \(list(senders))"
+      "\(opening) from the \(sources)\(Set(senders).count == 1 ? "" : "s") of \(senders.allNames)"
       + joinedSuffix(senders, in: start.view)
     guard let n = attackedSequence else { return formation }
     if let checkpoint = start.newView?.viewChanges.first(where: { $0.lowWatermark >= n }) {
@@ -121,15 +121,14 @@ extension AttackSentences {
         + omissions(from: start))
   }
 
-  /// Says which of the replicas have asked for a view only because f + 1 others did (§4.5.2).
+  /// Says which of the replicas have asked for a view only because others did (§4.5.2).
   private func joinedSuffix(_ replicas: [ReplicaID], in view: View) -> String {
     let joined: [ReplicaID] = replicas.filter { replica in
-      (firstStep(of: replica, in: view).map(replay.events) ?? []).contains {
-        $0.kind.ruleOutcome.map { $0.result.rule == .join && $0.result.verdict == .accepted }
-          ?? false
+      (firstStep(of: replica, in: view).map(replay.events) ?? []).actions.contains {
+        $0.kind == .askForView(view, .joinedOtherReplicas)
       }
     }
-    return joined.isEmpty ? "" : " (\(list(joined)) joined without timing out)"
+    return joined.isEmpty ? "" : " (\(joined.allNames) joined without timing out)"
   }
 
   /// Says who reports which request, as in `R1 reports A from view 0`.
@@ -230,7 +229,7 @@ extension AttackSentences {
     let kind: Message.Kind = formatter.protocol.viewChangeVoteKind
     let (report, be): (String, String) =
       replicas.count == 1 ? ("its \(kind.rawValue)", "is") : ("their \(kind.pluralName)", "are")
-    let holders: String = "\(list(replicas)) \(reportedPhase.name) it"
+    let holders: String = "\(replicas.allNames) \(reportedPhase.name) it"
     return switch omission {
     case .hidden: "Byzantine \(holders), but \(verb("hide", for: replicas)) that"
     case .forgotten: "\(holders), but lost it in a restart"
@@ -242,7 +241,8 @@ extension AttackSentences {
     case .lost: "\(holders), but \(report) \(be) lost"
     case .late: "\(holders), but \(report) \(be) still in flight"
     case .unused: "\(holders), but \(report) \(be) not used"
-    case .unsent: "\(holders), but \(replicas.count == 1 ? "has" : "have") sent no \(kind.rawValue)"
+    case .unsent:
+      "\(holders), but \(agreeing("have", with: replicas.count)) sent no \(kind.rawValue)"
     }
   }
 }

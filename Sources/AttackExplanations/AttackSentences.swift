@@ -1,3 +1,4 @@
+internal import Evidence
 internal import Explanations
 internal import Search
 internal import Language
@@ -65,14 +66,12 @@ struct AttackSentences {
     let byzantine: [ReplicaID] = names.filter(world.isFaulty)
     return
       (names.filter { !world.isFaulty($0) }.map(\.description)
-      + (byzantine.isEmpty ? [] : ["Byzantine \(list(byzantine))"])).joinedAsList()
+      + (byzantine.isEmpty ? [] : ["Byzantine \(byzantine.allNames)"])).joinedAsList()
   }
-
-  func list(_ replicas: [ReplicaID]) -> String { EventFormatter.list(Set(replicas).sorted()) }
 
   /// Joins replica names and a verb into a clause, such as `R1 and R2 prepare`.
   func clause(_ replicas: [ReplicaID], _ action: String) -> String {
-    "\(list(replicas)) \(verb(action, for: replicas))"
+    "\(replicas.allNames) \(verb(action, for: replicas))"
   }
 
   func verb(_ action: String, for replicas: [ReplicaID]) -> String {
@@ -80,18 +79,10 @@ struct AttackSentences {
   }
 
   /// Groups the elements by key, in order of first appearance.
-  func grouped<Element, Key: Equatable>(
+  func grouped<Element, Key: Hashable>(
     _ elements: [Element], by key: (Element) -> Key
   ) -> [(key: Key, elements: [Element])] {
-    var groups: [(key: Key, elements: [Element])] = []
-    for element in elements {
-      if let index = groups.firstIndex(where: { $0.key == key(element) }) {
-        groups[index].elements.append(element)
-      } else {
-        groups.append((key(element), [element]))
-      }
-    }
-    return groups
+    elements.grouped(by: key).map { (key($0[0]), $0) }
   }
 }
 
@@ -119,16 +110,6 @@ extension Condition {
     case .and(let lhs, let rhs), .or(let lhs, let rhs):
       lhs.matches(violation) || rhs.matches(violation)
     default: false
-    }
-  }
-}
-
-extension TraceEvent {
-  /// The replica that restarts in this event, with or without its disk.
-  var restartedReplica: ReplicaID? {
-    switch kind {
-    case .restart(let replica), .fault(.restartEmpty(let replica)): replica
-    default: nil
     }
   }
 }

@@ -15,14 +15,16 @@ struct ControlRun {
     var isRestartFromDisk: Bool {
       attackEvents.contains { if case .restart = $0.kind { true } else { false } }
     }
-    var preventedActions: [NodeAction] { Self.actions(in: attackEvents, butNotIn: controlEvents) }
-    var addedActions: [NodeAction] { Self.actions(in: controlEvents, butNotIn: attackEvents) }
+    var preventedActions: [NodeAction.Kind] {
+      Self.actions(in: attackEvents, butNotIn: controlEvents)
+    }
+    var addedActions: [NodeAction.Kind] { Self.actions(in: controlEvents, butNotIn: attackEvents) }
 
     private static func actions(in events: [TraceEvent], butNotIn others: [TraceEvent])
-      -> [NodeAction]
+      -> [NodeAction.Kind]
     {
-      let otherActions: [NodeAction] = NodeAction.all(in: others)
-      return NodeAction.all(in: events).filter { !otherActions.contains($0) }
+      let otherActions: [NodeAction.Kind] = others.comparedActions
+      return events.comparedActions.filter { !otherActions.contains($0) }
     }
   }
 
@@ -39,16 +41,21 @@ struct ControlRun {
 
   /// Enables the rules after a step of the attack; the result is nil if the goal is still reached.
   private init?(of attack: AttackReplay, enabling rules: [Rule], after step: Int, goal: Condition) {
-    let (world, commands): (World, [Command]) = attack.split(after: step)
+    let (world, entries): (World, [RecordedRun.Entry]) = attack.split(after: step)
     let latency: Int = world.configuration.mostLatency.microseconds
-    let sameMoves: [Command] = rules.map { .rule($0, isOn: true) } + commands
-    var future: World = AttackReplay(sameMoves, from: world).end
+    let switches: [RecordedRun.Entry] = rules.map {
+      RecordedRun.Entry(.rule($0, isOn: true), at: world.now, step: step)
+    }
+    var sameMoves: PartialReplay = PartialReplay(switches + entries, leavingOut: [], from: world)
+    while sameMoves.wasConditionMet == nil { sameMoves.advance(bySteps: 10_000) }
+    var future: World = sameMoves.world
     let check: Command = .runUntil(
       goal, within: Duration(microseconds: Self.checkedLatencies * latency))
     guard (try? future.perform(check)) == nil else { return nil }
     (self.rules, startsLate) = (rules, step > attack.start.step)
     replay = AttackReplay(
-      sameMoves + [.run(Duration(microseconds: Self.shownLatencies * latency))], from: world)
+      sameMoves.commands + [.run(Duration(microseconds: Self.shownLatencies * latency))],
+      from: world)
     // Each `rule` command takes one step.
     difference = stride(from: step + 1, through: attack.end.step, by: 1).lazy.map { [replay] in
       Difference(

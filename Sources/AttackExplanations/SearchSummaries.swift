@@ -21,7 +21,7 @@ extension AttackSearch {
   /// exist.
   package var summary: String {
     let planCountText: String =
-      "\(planCount.withThousandsSeparators) plan\(planCount == 1 ? "" : "s")"
+      "\(planCount.withThousandsSeparators) \(noun("plan", for: planCount))"
     guard planCount > 0 else {
       return "this shard has no plans, because they are dealt out in batches of \(Self.batchSize)"
     }

@@ -146,11 +146,6 @@ package struct EventFormatter: Hashable, Sendable {
       Int(magnitude % 1_000_000), places: 6, atLeast: minDecimals)
     return (microseconds < 0 ? "-" : "") + String(magnitude / 1_000_000) + "." + fraction
   }
-
-  /// Joins names into a list, such as `R0, R1 and R2`.
-  static func list(_ names: [String]) -> String { names.joinedAsList() }
-
-  package static func list(_ replicas: [ReplicaID]) -> String { list(replicas.map(\.description)) }
 }
 
 extension World {

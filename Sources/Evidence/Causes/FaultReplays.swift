@@ -52,7 +52,8 @@ struct FaultReplays: Sendable {
       })
     let firstFaultEntry: Int? = faults.first?.commandEvents.first.flatMap { indicesByStep[$0.step] }
     limits = ResultReplay.Limits(
-      earliestEnd: outcome.world.now, ignoresViolations: outcome.earlierViolation != nil)
+      rule: EndRule(earliestEnd: outcome.world.now),
+      ignoresViolations: outcome.earlierViolation != nil)
     prefix = PartialReplay(firstFaultEntry == nil ? [] : entries, leavingOut: [], from: start)
     prefix.pausesBeforeEntry = firstFaultEntry
     let isLoaded: Bool = outcome.world.loadInterval != nil
@@ -109,7 +110,7 @@ struct FaultReplays: Sendable {
     }
     // To confirm a violation, a replay need not wait for a lagging replica. It leaves time for two more views.
     if reseeding != nil, case .violated = actual.ending {
-      limits.timeAfterResults = prefix.world.settings.viewChangeTimeout.doubled(2)
+      limits.rule.timeAfterResults = prefix.world.settings.viewChangeTimeout.doubled(2)
     }
     current = (plan, ResultReplay(replay, limits))
     throw .unfinished

@@ -5,18 +5,19 @@ internal import Simulation
 struct ResultReplay: Sendable {
   struct Limits {
     /// Waiting requests get at least as much time as they had in the original run.
-    var earliestEnd: Instant
+    var rule: EndRule
     /// Set if the outcome is about what follows a violation.
     let ignoresViolations: Bool
     /// If nil, a look-ahead decides.
     var endingWithoutProgress: RunResult.Ending?
-    /// How long the run may go on without progress once every request has its result; nil for `stallTime`.
-    var timeAfterResults: Duration?
   }
 
   private var replay: PartialReplay?
   private var limits: Limits
-  private var world: World
+  private(set) var world: World
+  /// The events since it was last emptied, if the replay collects them.
+  var trace: [TraceEvent]?
+  private(set) var skippedCommandCount: Int = 0
   private var progress: RunProgress
   private var lookAhead: TrialRun?
   private let firstStep: Int
@@ -39,6 +40,8 @@ struct ResultReplay: Sendable {
       guard replay.wasConditionMet != nil else { return nil }
       world = replay.world
       progress = replay.progress ?? progress
+      trace = replay.trace
+      skippedCommandCount = replay.skippedCommands.count
       self.replay = nil
     }
     let ending: RunResult.Ending? =
@@ -50,30 +53,21 @@ struct ResultReplay: Sendable {
     limits.ignoresViolations ? nil : progress.violation.map { .violated($0.invariant) }
   }
 
-  private var end: Instant {
-    let shorterTime = progress.requests.isComplete ? limits.timeAfterResults : nil
-    let time = min(shorterTime ?? world.stallTime, world.stallTime)
-    return max(progress.lastAdvance.time + time, limits.earliestEnd)
-  }
-
   private mutating func run(upTo lastStep: Int) -> RunResult.Ending? {
     while world.step < lastStep {
-      let isAnswered: Bool = progress.requests.isComplete
-      if violation == .violated(.agreement)
-        || isAnswered && world.hasSettled(upTo: progress.lastSequence)
-      {
-        return violation ?? .settled
+      if violation == .violated(.agreement) { return violation }
+      switch limits.rule.end(of: progress, in: world, isAnswered: progress.requests.isComplete) {
+      case nil:
+        _ = progress.follow(
+          &world, dueBy: limits.rule.deadline(after: progress, in: world),
+          maxEvents: lastStep - world.step, stopsAtPossibleEnd: true, trace: &trace)
+      case .atRest, .answered: return violation ?? .settled
+      case .stalled:
+        if let ending = violation ?? limits.endingWithoutProgress { return ending }
+        if world.timeoutShorterThanAnyMessage != nil { return .stalled }
+        lookAhead = TrialRun(pastStallOf: progress, in: world)
+        return nil
       }
-      let step: Int = world.step
-      let end: Instant = end
-      _ = progress.follow(&world, dueBy: end, maxEvents: lastStep - step, stopsAtPossibleEnd: true)
-      guard world.step == step else { continue }
-      if let ending = violation ?? (isAnswered ? .settled : limits.endingWithoutProgress) {
-        return ending
-      }
-      if world.timeoutShorterThanAnyMessage != nil { return .stalled }
-      lookAhead = TrialRun(pastStallOf: progress, in: world)
-      break
     }
     return nil
   }
@@ -83,10 +77,10 @@ struct ResultReplay: Sendable {
     let result: TrialRun.Result? = lookAhead?.advance(budget: &budget)
     lookAheadStepCount += steps - budget
     guard let result else { return nil }
-    guard result.ending == .reachedTarget, result.time > limits.earliestEnd else {
+    guard result.ending == .reachedTarget, result.time > limits.rule.earliestEnd else {
       return result.hasReachedLimit ? .undecided : .stalled
     }
-    limits.earliestEnd = result.time
+    limits.rule.earliestEnd = result.time
     lookAhead = nil
     return nil
   }

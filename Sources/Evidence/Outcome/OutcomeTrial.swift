@@ -32,8 +32,7 @@ package struct OutcomeTrial: Sendable {
   private var faultLog: FaultLog?
   private var laterTraffic: LaterTraffic?
   private let endOfHealthyTraffic: Int?
-  private var commands: [RepeatedRun.TimedCommand] = []
-  private var questionEnd: Instant = .start
+  private var commands: [RecordedRun.Entry] = []
   /// The gravest violation from before the question, which does not end the run.
   private var earlierViolation: Violation?
   /// Under continuous load, the requests that were pending; nil while there are none.
@@ -151,9 +150,8 @@ package struct OutcomeTrial: Sendable {
   private mutating func step() -> Outcome.Ending? {
     let history = history
     let action: RecordedAction? = history.recordedAction(after: world.step)
-    let next: PendingEvent? = world.nextEvent
     let isCommand: Bool = action?.isCommand ?? false
-    if world.step >= history.step, let ending = ending(beforeCommand: isCommand, next) {
+    if world.step >= history.step, let ending = ending(beforeCommand: isCommand) {
       return ending
     }
     if world.step == question?.followUpStart { earlierViolation = report.progress.violation }
@@ -165,10 +163,12 @@ package struct OutcomeTrial: Sendable {
     let findingCount: Int = report.findingCount
     if awaitsRequest, let before { startReport(ifRequestIn: events, before) }
     if awaitsNextRequest, world.step > history.step { followNextRequest(in: events) }
-    if case .command(let command) = action { commands.append((world.now, command)) }
-    if isCommand || world.step == question?.end {
-      questionEnd = world.now
-      lastCommandStep = world.step
+    if case .command(let command) = action {
+      commands.append(RecordedRun.Entry(command, at: world.now, step: world.step))
+    }
+    if isCommand || world.step == question?.end { lastCommandStep = world.step }
+    if world.step == question?.end {
+      commands.append(RecordedRun.Entry(nil, at: world.now, step: world.step))
     }
     votes.add(events, under: world.settings)
     report.add(events, in: world)
@@ -226,7 +226,7 @@ package struct OutcomeTrial: Sendable {
     }
   }
 
-  private mutating func ending(beforeCommand: Bool, _ next: PendingEvent?) -> Outcome.Ending? {
+  private mutating func ending(beforeCommand: Bool) -> Outcome.Ending? {
     // A command that was recorded for this instant belongs to the question.
     if beforeCommand, world.now == history.world.now { return nil }
     if let fork = report.progress.violation, fork.invariant == .agreement, fork != earlierViolation
@@ -234,20 +234,17 @@ package struct OutcomeTrial: Sendable {
       return .violated(fork)
     }
     guard world.step >= question?.end ?? 0 else { return nil }
-    if isAnswered, world.hasSettled(upTo: report.progress.lastSequence) {
+    let rule: EndRule = EndRule(earliestEnd: earliestEnd)
+    switch rule.end(of: report.progress, in: world, isAnswered: isAnswered) {
+    case nil: return nil
+    case .atRest:
       fallback = nil
       return .settled
-    }
-    guard let due = next?.due else {
-      if isAnswered { return .settled }
-      return world.step < history.end ? nil : .stalled(for: nil)
-    }
-    let end: Instant = max(report.progress.lastAdvance.time + world.stallTime, earliestEnd)
-    guard due > end else { return nil }
-    if isAnswered { return .settled }
+    case .answered: return .settled
+    case .stalled(for: nil): return world.step < history.end ? nil : .stalled(for: nil)
     // Under load, the request to follow may be yet to come.
-    if report.requests.isComplete { return nil }
-    return .stalled(for: end.duration(since: report.progress.lastAdvance.time))
+    case .stalled(let duration): return report.requests.isComplete ? nil : .stalled(for: duration)
+    }
   }
 
   private mutating func end(with ending: Outcome.Ending) {
@@ -283,8 +280,7 @@ package struct OutcomeTrial: Sendable {
       laterTraffic: laterTraffic)
     if let defaults, world.violations.isEmpty, world.loadInterval == nil {
       outcome.comparison = SettingComparison(
-        commands, from: start, defaults: defaults,
-        endingIn: questionEnd...max(questionEnd, world.now))
+        commands, from: start, defaults: defaults, earliestEnd: world.now)
     }
     if mayNeedRemedy { outcome.waits = Diagnosis(.goals(outcome.openGoals), of: world).waits }
     stage = findsRemedies ? .findingRemedy(LookAhead(world), outcome) : .comparingSettings(outcome)

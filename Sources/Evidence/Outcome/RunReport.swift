@@ -55,47 +55,43 @@ package struct RunReport: Sendable {
       case .receive(_, let message, .replica(let id), _, let result)
       where result.verdict == .refused && world.isFaulty(id):
         stoppedKinds.insert(message.kind)
-      case .timerFired(_, .retry): note(.requestResent, event)
       case .timerSet(.replica(let id), .viewChange, _) where !world.isFaulty(id):
         let timeout: Duration = world.currentTimeout(of: id)
         timeoutsInForce =
           min(
             timeoutsInForce?.lowerBound ?? timeout, timeout)...max(
             timeoutsInForce?.upperBound ?? timeout, timeout)
-      case .observed(.replica(let id), .view(let next, false, _))
-      where events.contains { $0.kind == .timerFired(.replica(id), .viewChange) }
-        && !Self.withholdsAll(events):
-        let isForced: Bool = if case .command = events[0].kind { true } else { false }
-        note(.timeout(next, isForced: isForced), event)
-      case .observed(.replica(let id), .view(let next, false, _))
-      where events.contains { $0.kind == .timerFired(.replica(id), .rotate) }:
-        note(.regularViewChange(next), event)
-      // A replica with a corrupted state counts as faulty, but repairs itself in this way.
-      case .observed(.replica(let id), .transferred) where world.firstActiveFault(of: id) == nil:
-        note(.stateFetched, event)
-      case .observed(.replica(let id), let observation) where !world.isFaulty(id):
-        if let kind = kind(of: observation) { note(kind, event) }
-      default: break
+      default:
+        guard let action = NodeAction(event, in: events), !action.isOfTwin else { break }
+        if let kind = finding(in: action, among: events, in: world) { note(kind, event) }
       }
     }
   }
 
-  /// Whether a Byzantine replica sends nothing in a step, so that no other learns of it.
-  private static func withholdsAll(_ events: [TraceEvent]) -> Bool {
-    !events.contains { if case .send = $0.kind { true } else { false } }
-  }
-
-  private func kind(of observation: Observation) -> RunFinding.Kind? {
-    switch observation {
-    case .executed(_, _, _, _, skipped: true): .repeatSkipped
-    case .executed(_, _, let request, _, _) where requests.follows(RequestName(request)): .executed
-    case .executedBatch(_, Batch.null.digest): .nullExecuted
-    case .answeredRead: .readAnswered
-    case .executedTentatively: .executedTentatively
-    case .rolledBack: .rolledBack
-    case .stable: .checkpointStable
-    case .epoch: .membersChanged
-    default: nil
+  private func finding(in action: NodeAction, among events: [TraceEvent], in world: World)
+    -> RunFinding.Kind?
+  {
+    switch action.kind {
+    case .send, .withhold, .decline, .reach: return nil
+    case .resendRequests: return .requestResent
+    case .askForView(let view, .timeout):
+      // No other replica learns of a timeout whose messages a Byzantine replica withholds.
+      let isHeard: Bool = events.contains { if case .send = $0.kind { true } else { false } }
+      return isHeard ? .timeout(view, isForced: action.isByHand) : nil
+    case .askForView(let view, .regularChange): return .regularViewChange(view)
+    // A replica with a corrupted state counts as faulty, but repairs itself in this way.
+    case .installState:
+      return action.replica.flatMap(world.firstActiveFault) == nil ? .stateFetched : nil
+    case _ where action.replica.map(world.isFaulty) ?? true: return nil
+    case .skipRepeat: return .repeatSkipped
+    case .execute(let name, _, _) where requests.follows(name): return .executed
+    case .executeBatch(_, Batch.null.digest, _): return .nullExecuted
+    case .answerRead: return .readAnswered
+    case .executeTentatively: return .executedTentatively
+    case .rollBack: return .rolledBack
+    case .stabilise: return .checkpointStable
+    case .enterEpoch: return .membersChanged
+    default: return nil
     }
   }
 

@@ -3,7 +3,7 @@ package import Simulation
 
 /// The same commands under a cluster's settings and under their defaults.
 package struct SettingComparison: Sendable {
-  /// One of the two runs, which lasts until the cluster is at rest or has stalled.
+  /// One of the two runs.
   package struct Run: Sendable {
     package private(set) var resultCount: Int = 0
     package private(set) var firstResultTime: Instant = .start
@@ -14,21 +14,34 @@ package struct SettingComparison: Sendable {
     /// The replies that carry only a digest of the result (§5.1).
     package private(set) var digestReplyCount: Int = 0
     package private(set) var stableCheckpoints: Set<SequenceNumber> = []
-    fileprivate var repetition: RepeatedRun
+    private var replay: ResultReplay
+    private var isOver: Bool = false
 
-    package var world: World { repetition.world }
-    package var rejectedCommandCount: Int { repetition.rejectedCount }
+    package var world: World { replay.world }
+    package var rejectedCommandCount: Int { replay.skippedCommandCount }
 
-    /// Takes one step, and returns false if the run is over.
-    fileprivate mutating func step(endingIn period: ClosedRange<Instant>) -> Bool {
-      if repetition.remaining.isEmpty, let due = world.nextEvent?.due {
-        let stall: Instant = max(lastResultTime, period.lowerBound) + OutcomeTrial.stallTime
-        let isOver: Bool = world.isAtRest && !world.awaitsRegularViewChange
-        if due > (isOver ? period.lowerBound : max(stall, period.upperBound)) {
-          return false
-        }
-      }
-      guard let events = repetition.step() else { return false }
+    fileprivate init(_ entries: [RecordedRun.Entry], from start: World, earliestEnd: Instant) {
+      var start: World = start
+      start.useSignatureScheme(.ideal)
+      var commands: PartialReplay = PartialReplay(entries, leavingOut: [], from: start)
+      commands.progress = RunProgress(of: start, from: start.now)
+      commands.trace = []
+      let limits: ResultReplay.Limits = ResultReplay.Limits(
+        rule: EndRule(earliestEnd: earliestEnd), ignoresViolations: true,
+        endingWithoutProgress: .stalled)
+      replay = ResultReplay(commands, limits)
+    }
+
+    /// Takes about this many steps, and returns whether the run is over.
+    fileprivate mutating func advance(steps: Int) -> Bool {
+      guard !isOver else { return true }
+      isOver = replay.advance(steps: steps) != nil
+      count(replay.trace ?? [])
+      replay.trace?.removeAll()
+      return isOver
+    }
+
+    private mutating func count(_ events: [TraceEvent]) {
       for event in events {
         switch event.kind {
         case .send(_, let message, _, _, _):
@@ -45,28 +58,21 @@ package struct SettingComparison: Sendable {
         default: break
         }
       }
-      return true
     }
   }
 
   package private(set) var actual: Run
   package private(set) var withDefaults: Run
-  /// From the end of the question to the end of its outcome.
-  private let period: ClosedRange<Instant>
 
   init(
-    _ commands: [RepeatedRun.TimedCommand], from start: World, defaults: Configuration,
-    endingIn period: ClosedRange<Instant>
+    _ entries: [RecordedRun.Entry], from start: World, defaults: Configuration, earliestEnd: Instant
   ) {
-    actual = Run(repetition: RepeatedRun(commands, from: start))
-    withDefaults = Run(repetition: RepeatedRun(commands, from: World(defaults)))
-    self.period = period
+    actual = Run(entries, from: start, earliestEnd: earliestEnd)
+    withDefaults = Run(entries, from: World(defaults), earliestEnd: earliestEnd)
   }
 
-  /// Runs at most this many events, and returns whether both runs are over.
+  /// Runs about this many events, and returns whether both runs are over.
   mutating func advance(events: Int) -> Bool {
-    (0..<events).contains { _ in
-      !actual.step(endingIn: period) && !withDefaults.step(endingIn: period)
-    }
+    actual.advance(steps: events) && withDefaults.advance(steps: events)
   }
 }

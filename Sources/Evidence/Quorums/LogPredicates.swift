@@ -44,12 +44,13 @@ package struct LogPredicates: Hashable, Sendable {
       committers.contains($0.id) ? .holds : reader.prepared(at: $0)
     }
     preparedReplicas = zip(correctReplicas, truths).filter { $1 == .holds }.map(\.0.id)
-    // committed(m, v, n): prepared(m, v, n, i) holds for f + 1 non-faulty replicas (§4.2).
+    // committed(m, v, n): prepared(m, v, n, i) holds for f + 1 non-faulty replicas (§4.2). What the
+    // proof needs is one of them in every quorum (§4.5.1), which takes more if n > 3f + 1.
     let possibleCount = truths.count { $0 != .fails }
-    if preparedReplicas.count >= cluster.weakQuorum {
+    if preparedReplicas.count >= cluster.blockingSetSize {
       committed = .holds
     } else {
-      committed = possibleCount >= cluster.weakQuorum ? .unknown : .fails
+      committed = possibleCount >= cluster.blockingSetSize ? .unknown : .fails
     }
   }
 }

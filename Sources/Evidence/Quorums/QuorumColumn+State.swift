@@ -10,6 +10,17 @@ extension World {
     return column.isTwin ? twin(of: column.replica) ?? original : original
   }
 
+  /// Returns whether the column's replica has prepared a request in a view, be it still in that view or not.
+  package func hasPrepared(
+    _ digest: Digest, in view: View, _ column: QuorumColumn, _ n: SequenceNumber
+  ) -> Bool {
+    if column.certificate?.digest == digest, column.certificate?.view == view { return true }
+    guard let replica = replicaState(of: column), let proposal = replica.log[n]?.prePrepare else {
+      return false
+    }
+    return proposal.digest == digest && proposal.view == view && replica.phase(of: n) >= .prepared
+  }
+
   /// Returns two views of the column's replica: its current view, and the last view that it
   /// entered.
   ///

@@ -53,14 +53,10 @@ package struct RequestFate: Hashable, Sendable {
     chosenView = if case .proof(let view, _)? = row?.reason { view } else { nil }
     otherSequence = selection.rows.first { $0.digest == digest && $0.sequence != n }?.sequence
 
-    let reports: [(sender: ReplicaID, view: View)] = viewChanges.flatMap { message in
-      (message.claims?.prepared
-        ?? message.prepared.map { Claims.Entry($0.sequence, $0.digest, in: $0.view) })
-        .filter { $0.sequence == n && $0.digest == digest }.map { (message.replica, $0.view) }
-    }
-    (reporters, reportedView) = (
-      reports.map(\.sender).uniqued().sorted(), reports.map(\.view).max()
-    )
+    let reports: [LogReport] = viewChanges.compactMap { LogReport(in: .viewChange($0), at: n) }
+      .filter { $0.entry?.digest == digest }
+    reporters = reports.map(\.sender).uniqued().sorted()
+    reportedView = reports.compactMap(\.entry?.view).max()
 
     let replicas: [Replica] = Array(world.pbftReplicas)
     func holds(_ replica: Replica, _ phase: Phase) -> Bool {

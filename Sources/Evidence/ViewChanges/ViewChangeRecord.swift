@@ -24,7 +24,7 @@ package struct ViewChangeRecord: Sendable {
 
   /// Whether rotation timers have started the view change, and no replica has timed out.
   package var isRegular: Bool {
-    let causes: [ViewChangeStart.Cause] = viewChangeStarts.compactMap { $0?.cause }
+    let causes: [ViewChangeCause] = viewChangeStarts.compactMap { $0?.cause }
     return causes.contains(.regularChange) && !causes.contains(.timeout)
   }
 
@@ -32,18 +32,7 @@ package struct ViewChangeRecord: Sendable {
   package struct ViewChangeStart: Hashable, Sendable {
     package let time: Instant
     package let step: Int
-    package let cause: Cause
-
-    package enum Cause: Hashable, Sendable {
-      case timeout
-      /// The rotation timer expired.
-      case regularChange
-      /// The replica followed other replicas into the view change; in PBFT, f + 1 of them must have
-      /// requested a later view.
-      case joinedOtherReplicas
-      /// The replica rejected the NEW-VIEW of the given view.
-      case rejection(View)
-    }
+    package let cause: ViewChangeCause
   }
 
   package struct ViewChangeCompletion: Hashable, Sendable {
@@ -66,11 +55,6 @@ package struct ViewChangeRecord: Sendable {
   /// The tentative executions that were rolled back because of this view change.
   package private(set) var rollbacks:
     [(replica: ReplicaID, execution: TentativeExecution, step: Int)] = []
-  /// The most recent rollback of a tentative execution, whose cause is not yet known.
-  ///
-  /// This view change counts as the cause if the replica moves to this view in the same simulation
-  /// step.
-  private var lastRollback: (replica: ReplicaID, execution: TentativeExecution, step: Int)?
   /// The VIEW-CHANGEs as the replicas created them, before any Byzantine tampering, whether or not
   /// they were sent.
   private(set) var untamperedViewChanges: [ViewChange] = []
@@ -84,9 +68,6 @@ package struct ViewChangeRecord: Sendable {
   private let replicaCount: Int
   /// The delivery state of each message to each recipient, keyed by message ID.
   private var deliveryStates: [Int: DeliveryState] = [:]
-  /// Each replica's latest timeout or NEW-VIEW rejection, either of which can make it leave its
-  /// view.
-  private var latestViewChangeTriggers: [(step: Int, cause: ViewChangeStart.Cause)?]
 
   /// Builds the record from `pastEvents` and from the replicas' state in `world`.
   ///
@@ -100,16 +81,17 @@ package struct ViewChangeRecord: Sendable {
     viewChangeCompletions = Array(repeating: nil, count: replicaCount)
     crashTimes = Array(repeating: nil, count: replicaCount)
     movesToLaterViews = Array(repeating: nil, count: replicaCount)
-    latestViewChangeTriggers = Array(repeating: nil, count: replicaCount)
     crashTolerantViewChange = CrashTolerantViewChange(view: view, replicaCount: replicaCount)
-    for traceEvent in pastEvents where traceEvent.step <= world.step { record(traceEvent) }
+    for step in pastEvents.filter({ $0.step <= world.step }).grouped(by: \.step) {
+      for traceEvent in step { record(traceEvent, in: step) }
+    }
     addUnsentViewChanges(world)
     removeReplacedViewChanges()
     newViews = newViews.filter { !$0.isWithheld } + newViews.filter(\.isWithheld)
     viewChanges.sort { ($0.sender, $0.variantIndex) < ($1.sender, $1.variantIndex) }
   }
 
-  private mutating func record(_ traceEvent: TraceEvent) {
+  private mutating func record(_ traceEvent: TraceEvent, in step: [TraceEvent]) {
     if let event = DeliveryEvent(traceEvent), case .replica(let to) = event.to {
       record(event, at: to)
     }
@@ -117,16 +99,12 @@ package struct ViewChangeRecord: Sendable {
     case .receive(_, .viewChangeAck(let ack), _, .replica(primary), let result):
       if ack.view == view, result.verdict == .accepted { acknowledgements.append(ack) }
     case .observed(.replica(let replica), .rolledBack(let execution)):
-      lastRollback = (replica, execution, traceEvent.step)
-    case .receive(_, .newView(let rejectedNewView), _, .replica(let to), let result)
-    where result.verdict == .refused:
-      latestViewChangeTriggers[to.index] = (traceEvent.step, .rejection(rejectedNewView.view))
-    case .timerFired(.replica(let replica), .viewChange):
-      latestViewChangeTriggers[replica.index] = (traceEvent.step, .timeout)
-    case .timerFired(.replica(let replica), .rotate):
-      latestViewChangeTriggers[replica.index] = (traceEvent.step, .regularChange)
-    case .observed(.replica(let replica), .view(let view, let isActive, let newViewDetails)):
-      recordViewTransition(view, isActive, newViewDetails?.selection, replica, traceEvent)
+      let isForThisView: Bool = step.contains {
+        if case .observed(.replica(replica), .view(view, _, _)) = $0.kind { true } else { false }
+      }
+      if isForThisView { rollbacks.append((replica, execution, traceEvent.step)) }
+    case .observed(.replica(let replica), .view(_, _, let entry)):
+      if let action = NodeAction(traceEvent, in: step) { record(action, at: replica, entry) }
     case .write(_, .viewChange(let content)) where content.view == view:
       untamperedViewChanges.append(content)
     case .ofTwin(.observed(.replica(let replica), .view(view, _, _))):
@@ -163,28 +141,20 @@ package struct ViewChangeRecord: Sendable {
     !rulesOff(at: step, in: world).contains(.newViewComputed)
   }
 
-  private mutating func recordViewTransition(
-    _ view: View, _ isActive: Bool, _ reproposals: Selection?, _ replica: ReplicaID,
-    _ traceEvent: TraceEvent
+  private mutating func record(
+    _ action: NodeAction, at replica: ReplicaID, _ entry: Observation.ViewEntry?
   ) {
-    let (time, step) = (traceEvent.time, traceEvent.step)
-    if let rollback = lastRollback, rollback.replica == replica, rollback.step == step {
-      if view == self.view { rollbacks.append(rollback) }
-      lastRollback = nil
-    }
-    if view > self.view {
-      if movesToLaterViews[replica.index] == nil {
-        movesToLaterViews[replica.index] = MoveToLaterView(view: view, time: time)
-      }
-    } else if view == self.view, isActive {
+    switch action.kind {
+    case .enterView(view):
       viewChangeCompletions[replica.index] = ViewChangeCompletion(
-        time: time, step: step, reproposals: reproposals)
-    } else if view == self.view, viewChangeStarts[replica.index] == nil {
-      let cause: ViewChangeStart.Cause? = latestViewChangeTriggers[replica.index].flatMap {
-        $0.step == step ? $0.cause : nil
-      }
+        time: action.time, step: action.step, reproposals: entry?.selection)
+    case .askForView(view, let cause) where viewChangeStarts[replica.index] == nil:
       viewChangeStarts[replica.index] = ViewChangeStart(
-        time: time, step: step, cause: cause ?? .joinedOtherReplicas)
+        time: action.time, step: action.step, cause: cause)
+    case .enterView(let other), .askForView(let other, _):
+      guard other > view, movesToLaterViews[replica.index] == nil else { break }
+      movesToLaterViews[replica.index] = MoveToLaterView(view: other, time: action.time)
+    default: break
     }
   }
 

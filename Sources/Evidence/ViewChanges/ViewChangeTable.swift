@@ -234,7 +234,7 @@ package struct ViewChangeTable: Sendable {
 }
 
 extension ViewChangeTable.Status {
-  init(_ cause: ViewChangeRecord.ViewChangeStart.Cause) {
+  init(_ cause: ViewChangeCause) {
     switch cause {
     case .timeout: self = .timedOut
     case .regularChange: self = .regularChange

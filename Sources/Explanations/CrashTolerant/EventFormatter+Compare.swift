@@ -30,7 +30,7 @@ extension EventFormatter {
     let clientRemarks = world.clients.compactMap { client -> String? in
       let waiting: [String] = client.unansweredRequests.map(\.description)
       if !waiting.isEmpty {
-        return "\(waiting.joinedAsList()) \(waiting.count == 1 ? "is" : "are") waiting"
+        return "\(waiting.joinedAsList()) \(agreeing("are", with: waiting.count)) waiting"
       }
       return client.lastAcceptedReply.map {
         "\(client.id)/\($0.timestamp.number) returned \(quotedIfNeeded($0.result))"
@@ -42,7 +42,7 @@ extension EventFormatter {
           "\($0.replica) \($0.digest.map(name) ?? "nothing")"
         }
         return
-          "VIOLATED \(name(of: violation.invariant)) at seq \(violation.sequence.number): \(Self.list(replicaAndRequestTexts))"
+          "VIOLATED \(name(of: violation.invariant)) at seq \(violation.sequence.number): \(replicaAndRequestTexts.joinedAsList())"
       } ?? "safe: nothing violated"
     var remarks: [(kind: ComparisonColumn.RemarkKind, text: String)] = [(.safety, safetyRemark)]
     if let inapplicableCommand {

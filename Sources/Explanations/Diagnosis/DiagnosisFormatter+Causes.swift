@@ -76,8 +76,8 @@ extension DiagnosisFormatter {
       } else {
         ""
       }
-    let verb: String = replicas.count == 1 ? "has" : "have"
-    let subject: String = "\(names(replicas)) \(verb)"
+    let verb: String = agreeing("have", with: replicas.count)
+    let subject: String = "\(replicas.names) \(verb)"
     switch group {
     case .crashes: return ("\(title)\(subject) crashed", "\(subject) crashed")
     case .recoveries:
@@ -93,7 +93,7 @@ extension DiagnosisFormatter {
         let members: [ReplicaID] = world.machines.filter { side.contains(.replica($0)) }
         return
           (clients.map(\.description)
-          + (members.count > 4 ? [names(members)] : members.map(\.description))).joinedAsList()
+          + (members.count > 4 ? [members.names] : members.map(\.description))).joinedAsList()
       }
       return (
         groups.count == 2
@@ -112,12 +112,12 @@ extension DiagnosisFormatter {
         && replicas.count <= world.cluster.faultsTolerated
       let predicate: String = "\(isActive ? "moved on to" : "asked for") \(formatter.label(view))"
       return (
-        "\(title)\(isAlone ? "\(names(replicas)) alone \(verb)" : subject) \(predicate)",
+        "\(title)\(isAlone ? "\(replicas.names) alone \(verb)" : subject) \(predicate)",
         "\(subject) \(predicate)"
       )
     case .unusableMACs(let kind, let to) where replicas.count > 1:
       return (
-        "\(to) cannot verify the \(kind.pluralName) from \(names(replicas))",
+        "\(to) cannot verify the \(kind.pluralName) from \(replicas.names)",
         "\(to) cannot verify \(kind.pluralName)"
       )
     case .unusableMACs(let kind, let to):
@@ -127,7 +127,7 @@ extension DiagnosisFormatter {
       )
     case .secondCopy(let id):
       let text: String =
-        "\(names(replicas)) \(replicas.count == 1 ? "talks" : "talk") only to the second copy of \(id)"
+        "\(replicas.names) \(agreeing("talk", with: replicas.count)) only to the second copy of \(id)"
       return (text, text)
     case .single(let fact):
       let text: String = formatter.briefDescription(fact)
@@ -140,10 +140,6 @@ extension DiagnosisFormatter {
     view > diagnosis.clusterView.enteredView ?? View(-1)
       || world.viewStatus(of: id) == ViewStatus(view, isActive: false)
         && formatter.protocol.hasBallots
-  }
-
-  private func names(_ replicas: [ReplicaID]) -> String {
-    replicas.count > 4 ? "\(replicas.count) replicas" : EventFormatter.list(replicas)
   }
 
   private func describeMessages(_ facts: [Reason.Fact], _ fate: String, isCut: Bool, isPast: Bool)

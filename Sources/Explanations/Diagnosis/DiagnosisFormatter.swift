@@ -156,13 +156,13 @@ package final class DiagnosisFormatter {
         switch precondition {
         case .none: ""
         case .restarts:
-          " after a restart" + (crashed == replicas ? "" : " of \(EventFormatter.list(crashed))")
+          " after a restart" + (crashed == replicas ? "" : " of \(crashed.joinedAsList())")
         case .repairs:
           " once all faults are repaired"
         case .repairsAndRules: " once all faults are repaired and all rules enabled"
         }
       return replicas.isEmpty
-        ? nil : "\(EventFormatter.list(replicas)) can still supply one\(scope)\(suffix)"
+        ? nil : "\(replicas.joinedAsList()) can still supply one\(scope)\(suffix)"
     }
   }
 

@@ -67,7 +67,7 @@ extension EventFormatter {
     case .fault(.twin(let replica, let peerGroups)):
       return duplicatedReplicaSentence(replica, peerGroups)
     case .fault(.partition(let groups)):
-      let firstGroupText = Self.list(groups.first?.map(\.description) ?? [])
+      let firstGroupText = (groups.first?.map(\.description) ?? []).joinedAsList()
       return
         "the network splits (\(Command.partition(groups).text)); unlisted replicas are grouped "
         + "with \(firstGroupText), and unlisted clients can reach every replica"
@@ -90,7 +90,7 @@ extension EventFormatter {
     let mainClause =
       "from now on \(replica) runs as two copies that share one key and follow the protocol"
     guard groups.count == 2 else { return "\(mainClause); both talk to every node" }
-    let names = groups.map { Self.list($0.map(\.description)) }
+    let names = groups.map { $0.joinedAsList() }
     return
       "\(mainClause); the first talks to \(names[0]), the second to \(names[1]), and all other nodes "
       + "talk to both"

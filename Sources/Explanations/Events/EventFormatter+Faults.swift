@@ -15,7 +15,7 @@ extension EventFormatter {
     var phrase: String = "\(faultDescription(fault)) (\(fault.kind.keyword))"
     let target = fault.target
     if let recipients = target.recipients {
-      phrase += ", towards \(Self.list(recipients.map(\.description)))"
+      phrase += ", towards \(recipients.joinedAsList())"
     }
     if let sequences = target.sequences {
       phrase +=

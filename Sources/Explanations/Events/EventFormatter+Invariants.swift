@@ -48,7 +48,7 @@ extension EventFormatter {
       let otherReplicasClause: String =
         otherWitnessReplicas.isEmpty
         ? "no other correct replica took it"
-        : "only \(Self.list(otherWitnessReplicas)) also took it"
+        : "only \(otherWitnessReplicas.joinedAsList()) also took it"
       return
         "\(headline) at \(n.label): \(replica) treats the checkpoint\(digest) as stable, but "
         + "\(otherReplicasClause) (f + 1 = \(cluster.weakQuorum) correct replicas needed)"
@@ -60,7 +60,7 @@ extension EventFormatter {
       let occurrences = violation.witnesses.map { witness in
         "\((witness.sequence ?? n).label)\(witness.result.map { " with result \(quotedIfNeeded($0))" } ?? "")"
       }
-      return "\(headline): \(replica) executed \(request) twice, at \(Self.list(occurrences))"
+      return "\(headline): \(replica) executed \(request) twice, at \(occurrences.joinedAsList())"
     case .onlyRequested:
       let replica = firstWitness.map(\.replica.description) ?? "a replica"
       let client = violation.request?.client.description ?? "the client"
@@ -105,11 +105,11 @@ extension EventFormatter {
   package func wrongResultEvidence(for violation: Violation) -> String {
     guard let first = violation.witnesses.first else { return "no correct replica had executed it" }
     guard first.isTentative, first.result == violation.acceptedResult else {
-      return Self.list(violation.witnesses.map(executionClause))
+      return violation.witnesses.map(executionClause).joinedAsList()
     }
     let sequenceLabels: [String] = Set(violation.witnesses.compactMap(\.sequence)).sorted().map(
       \.label)
-    return "it was executed only tentatively, at \(Self.list(sequenceLabels)), where "
+    return "it was executed only tentatively, at \(sequenceLabels.joinedAsList()), where "
       + (sequenceLabels.count == 1 ? "another batch has committed" : "other batches have committed")
   }
 
@@ -129,7 +129,7 @@ extension EventFormatter {
       let count: Int = backlog.uncheckedResultCount
       parts.append("\(count) \(count == 1 ? "result is" : "results are") not checked yet")
     }
-    return parts.isEmpty ? nil : Self.list(parts)
+    return parts.isEmpty ? nil : parts.joinedAsList()
   }
 
   /// Describes one replica's execution, as in `R1 executed it at seq 2 with result ab`.

@@ -119,10 +119,10 @@ extension EventFormatter {
     case .accepted(let timestamp, let result, let replicas):
       return
         "\(owner) accepts the result \(quoted(result)) for \(owner)/\(timestamp.number) from "
-        + "\(Self.list(replicas))"
+        + "\(replicas.joinedAsList())"
     case .epoch(let members):
       return
-        "\(owner) enters epoch \(members.epoch), in which \(Self.list(members.replicas)) order "
+        "\(owner) enters epoch \(members.epoch), in which \(members.replicas.joinedAsList()) order "
         + "the requests after \(members.since.label)"
     case .requested(let request):
       return "\(owner) requests \(request.operation.text) as \(request)"

@@ -10,14 +10,14 @@ extension World {
   package func describeEffect(of change: MembershipChange) -> String {
     if let pendingMembership = pendingMembers {
       return
-        "will be rejected: epoch \(pendingMembership.epoch) is pending until \(pendingMembership.since.label) is executed"
+        "not allowed: epoch \(pendingMembership.epoch) is pending until \(pendingMembership.since.label) is executed"
     }
     let remainingMembers = members.replicas.filter { !change.leaving.contains($0) }
     let nextMembers = remainingMembers + change.joining.filter { !remainingMembers.contains($0) }
-    guard nextMembers.count <= 16 else { return "will be rejected: the maximum is 16 members" }
-    guard !nextMembers.isEmpty else { return "will be rejected: no member would remain" }
+    guard nextMembers.count <= 16 else { return "not allowed: the maximum is 16 members" }
+    guard !nextMembers.isEmpty else { return "not allowed: no member would remain" }
     guard nextMembers.count >= 4 || rulesOff.contains(.leastMembers) else {
-      return "will be rejected: the minimum is 4 members, and \(nextMembers.count) would remain"
+      return "not allowed: the minimum is 4 members, and \(nextMembers.count) would remain"
     }
     let nextCluster = Cluster(memberCount: nextMembers.count)
     let currentCluster = members.cluster

@@ -104,7 +104,7 @@ extension DeliveryFormatter {
     let headline: String =
       sendersWithoutValidMAC.isEmpty
       ? "Each embedded VIEW-CHANGE of another backup has a valid MAC for \(id)."
-      : "The embedded VIEW-CHANGE of \(EventFormatter.list(sendersWithoutValidMAC)) has no valid MAC for \(id), "
+      : "The embedded VIEW-CHANGE of \(sendersWithoutValidMAC.joinedAsList()) has no valid MAC for \(id), "
         + "which must hold that message itself or get VIEW-CHANGE-ACKs for it."
     return SignatureText(isValid: sendersWithoutValidMAC.isEmpty, headline: headline, detail: "")
   }

@@ -50,7 +50,7 @@ package struct DeliveryFormatter: Sendable {
     case .judged(let result):
       result.rule == .higherViewKept && messageCopy.deferredResult == nil
         ? messageCopy.message.view.map {
-          "\(recipient) will process the message when it enters view \($0.name)."
+          "\(recipient) processes the message if it enters view \($0.name)."
         } : nil
     case .unsent, .own, .gone, .unknown: nil
     }

@@ -87,9 +87,9 @@ extension EventFormatter {
         : "no replica in V claims to have prepared this request"
     }
     let prePreparedBy: String =
-      prePreparedReplicas.isEmpty ? "nobody" : Self.list(prePreparedReplicas)
+      prePreparedReplicas.isEmpty ? "nobody" : prePreparedReplicas.joinedAsList()
     return
-      "claimed as prepared by \(Self.list(preparedReplicas)), and as pre-prepared by \(prePreparedBy)"
+      "claimed as prepared by \(preparedReplicas.joinedAsList()), and as pre-prepared by \(prePreparedBy)"
   }
 
   /// Returns a field that says which node computed a message's MACs, and points out a false sender
@@ -103,7 +103,7 @@ extension EventFormatter {
       !message.isFromClaimedSender
       ? ", but the message names \(message.author) as its sender"
       : receiversWithInvalidMAC.isEmpty
-        ? "" : ", with invalid MACs for \(Self.list(receiversWithInvalidMAC))"
+        ? "" : ", with invalid MACs for \(receiversWithInvalidMAC.joinedAsList())"
     return MessageField(.authenticator, macAuthorName + problemSuffix)
   }
 

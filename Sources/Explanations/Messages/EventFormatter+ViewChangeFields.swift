@@ -82,7 +82,7 @@ extension EventFormatter {
       return "V's latest prepared certificate (\(label(highestView))) is for a different request"
     }
     return
-      "prepared in \(label(highestView)), with a certificate from \(Self.list(matchingProofs.map(\.0)))"
+      "prepared in \(label(highestView)), with a certificate from \(matchingProofs.map(\.0).joinedAsList())"
   }
 
   func statusFields(_ message: Status) -> [MessageField] {

@@ -1,6 +1,6 @@
 package import Evidence
 internal import Language
-package import PBFT
+internal import PBFT
 internal import Simulation
 
 /// Describes how far a sequence number has progressed through the protocol's phases.
@@ -43,16 +43,5 @@ extension EventFormatter {
       detail.map { "(\($0))" }, progress.earlierView.map(inViewPhrase),
     ]
     .compactMap { $0 }.joined(separator: " ")
-  }
-}
-
-extension Message.Kind {
-  package var pluralName: String {
-    switch self {
-    case .reply: "replies"
-    case .decided: rawValue
-    case .status, .data: rawValue + " messages"
-    default: rawValue + "s"
-    }
   }
 }

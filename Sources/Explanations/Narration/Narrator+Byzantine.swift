@@ -62,7 +62,7 @@ extension Narrator {
         openingText
           + recipientsByRequest.map { "\($0.name) for \(recipientsText($0.recipients))" }.joined(
             separator: ", "),
-        openingText + EventFormatter.list(recipientsByRequest.map(\.name)),
+        openingText + recipientsByRequest.map(\.name).joinedAsList(),
       ]
     }
     return nil
@@ -111,7 +111,7 @@ extension Narrator {
   }
 
   private func recipientsText(_ nodes: [Principal]) -> String {
-    nodes.count > 4 ? "\(nodes.count) replicas" : EventFormatter.list(nodes.map(\.description))
+    nodes.count > 4 ? "\(nodes.count) replicas" : nodes.joinedAsList()
   }
 
   /// Describes a message, showing the main fields that a faulty sender could have changed.
@@ -119,7 +119,7 @@ extension Narrator {
     func entriesText(_ pairs: [(SequenceNumber, Digest)]) -> String {
       pairs.isEmpty
         ? "nothing"
-        : EventFormatter.list(pairs.map { "\(formatter.name(of: $1)) as seq \($0.number)" })
+        : pairs.map { "\(formatter.name(of: $1)) as seq \($0.number)" }.joinedAsList()
     }
     var fields: [String] = message.view.map { ["\(formatter.terms.view) \($0.name)"] } ?? []
     switch message {

@@ -23,7 +23,7 @@ extension Narrator {
       \.description)
     let countAndKindText: String = "\(events.count) \(kind.pluralName)"
     return [
-      "\(countAndKindText) to \(EventFormatter.list(recipients)) are \(outcomes[0])",
+      "\(countAndKindText) to \(recipients.joinedAsList()) are \(outcomes[0])",
       "\(countAndKindText) are \(outcomes[0])",
     ]
   }
@@ -43,7 +43,7 @@ extension Narrator {
       // queued.
       let awaited: String = world.settings.maxOutstanding > 1 ? "an earlier" : "its previous"
       return [
-        "\(client) will ask to \(operation.phrase) once \(awaited) request is answered",
+        "\(client) queues a request to \(operation.phrase) behind \(awaited) one",
         "\(client) queues a request",
       ]
     case .command(.load(let interval?)):
@@ -52,22 +52,22 @@ extension Narrator {
     case .fault(.equivocate(let id, let plan)):
       return [
         "\(id) is now Byzantine and "
-          + (plan.colludingPrimary.map { "colludes with \($0)" } ?? "will equivocate")
+          + (plan.colludingPrimary.map { "colludes with \($0)" } ?? "set to equivocate")
       ]
     case .fault(.silence(let id)): return ["\(id) is now Byzantine and sends nothing"]
     case .fault(.honest(let id)): return ["\(id) follows the protocol again"]
     case .fault(.heal(nil)): return ["all links work again"]
     case .fault(.heal(let links?)): return ["\(describeTraffic(links)) arrive normally again"]
-    case .fault(.holdLink(let links)): return ["new \(describeTraffic(links)) will be held back"]
-    case .fault(.cut(let links)): return ["new \(describeTraffic(links)) will be lost"]
+    case .fault(.holdLink(let links)): return ["new \(describeTraffic(links)) are held back"]
+    case .fault(.cut(let links)): return ["new \(describeTraffic(links)) are lost"]
     case .fault(.delay(let links, let delay)):
-      return ["new \(describeTraffic(links)) will take \(delay.exactText) longer"]
+      return ["new \(describeTraffic(links)) take \(delay.exactText) longer"]
     case .fault(.partition(let sides)):
       return [FaultFormatter(formatter: formatter).clause(.partition(sides)), "the network splits"]
     case .fault(.misbehave(let id, let fault)):
       return [formatter.sentence(cause), "\(id) \(fault.kind.title(under: world.settings))"]
     case .fault(.lose(let links, let percent)):
-      return ["\(percent)% of new \(describeTraffic(links)) will be lost"]
+      return ["\(percent)% of new \(describeTraffic(links)) are lost"]
     case .fault(let command):
       let phrase = world.phrase(for: [QuestionPart(command)])
       return switch command {

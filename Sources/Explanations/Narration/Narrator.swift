@@ -79,7 +79,7 @@ package final class Narrator {
     }
     let actorName: String =
       if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
-    func sentence(_ parts: [String]) -> String { "\(actorName) \(EventFormatter.list(parts))" }
+    func sentence(_ parts: [String]) -> String { "\(actorName) \(parts.joinedAsList())" }
     func sendClauses(callingRequest name: String) -> [String] {
       furtherClauses
         + describeSentMessages(
@@ -87,7 +87,8 @@ package final class Narrator {
     }
     let reason: String =
       (conflictDescription(in: cause) ?? reasonForResending(in: stepEvents)
-      ?? reason(for: cause.kind.unwrappingTwin, hasOutcome: !outcomeClauses.isEmpty)).map {
+      ?? reason(for: cause.kind.unwrappingTwin, in: stepEvents, hasOutcome: !outcomeClauses.isEmpty))
+      .map {
         ": \($0)"
       }
       ?? ""
@@ -298,7 +299,7 @@ package final class Narrator {
       if kinds == [.request], cause.messageWithID?.message.kind == .request {
         return "forwards \(requestName)" + recipientSuffix
       }
-      return (isResend ? "resends " : "sends ") + EventFormatter.list(kinds.map(\.rawValue))
+      return (isResend ? "resends " : "sends ") + kinds.map(\.rawValue).joinedAsList()
         + recipientSuffix
     }
   }
@@ -307,7 +308,9 @@ package final class Narrator {
   /// recipient now has.
   ///
   /// Returns nil if no remark is needed.
-  private func reason(for cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
+  private func reason(for cause: TraceEvent.Kind, in stepEvents: [TraceEvent], hasOutcome: Bool)
+    -> String?
+  {
     guard case .receive(_, let message, _, let to, let ruleResult) = cause else { return nil }
     if ruleResult.rule == .voteForOtherDigest, let acceptedDigest = ruleResult.values[.held] {
       return
@@ -318,10 +321,9 @@ package final class Narrator {
       if ruleResult.verdict == .refused {
         return formatter.reason(forRejecting: viewChange, ruleResult)
       }
-      if ruleResult.verdict == .accepted,
-        let remark = remarkOnAcknowledgements(of: viewChange, at: to)
-      {
-        return remark
+      if ruleResult.verdict == .accepted {
+        return remarkOnJoining(in: stepEvents) ?? remarkOnAcknowledgements(of: viewChange, at: to)
+          ?? remarkOnQuorum(for: viewChange.view, at: to, ruleResult)
       }
     }
     guard ruleResult.verdict == .accepted else { return formatter.sentence(ruleResult) }
@@ -333,6 +335,27 @@ package final class Narrator {
     }
     return voteCount > requiredCount
       ? "quorum already reached" : "it has \(voteCount) of the \(requiredCount) needed"
+  }
+
+  /// A replica that has not asked for the view itself counts towards joining, and not towards a quorum (§4.5.2).
+  private func remarkOnJoining(in stepEvents: [TraceEvent]) -> String? {
+    for case .observed(_, .held(let result)) in stepEvents.map(\.kind.unwrappingTwin)
+    where result.rule == .join {
+      guard let count = result.values[.have], let needed = result.values[.need] else { break }
+      return "it has \(count) of the \(needed) needed to join the view change"
+    }
+    return nil
+  }
+
+  /// With a quorum, the new primary sends its NEW-VIEW (§4.4), and a backup starts its timer (§4.5.2).
+  private func remarkOnQuorum(for view: View, at node: Principal, _ result: RuleResult) -> String? {
+    guard let count = result.values[.have], let needed = result.values[.need],
+      case .replica(let id) = node, world.summary(of: id).view >= view
+    else { return nil }
+    guard count <= needed else { return "quorum already reached" }
+    let isPrimary: Bool = id == world.settings(of: view).primary(of: view)
+    return "it has \(count) of the \(needed) needed to start "
+      + (isPrimary ? formatter.label(view) : "its timer")
   }
 
   /// With MACs, the number of VIEW-CHANGEs that a new primary holds is not the number that it may use.

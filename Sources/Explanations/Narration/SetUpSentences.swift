@@ -14,7 +14,7 @@ extension AdvancePlan {
       phase == .committed && advanced.allSatisfy { executesNow(n, at: $0) }
       ? "committed and executed" : phase.name
     let result: String =
-      "\(advanced.map(Principal.replica).with("have", "has")) \(verb) \(request)"
+      "\(advanced.map(Principal.replica).with("have")) \(verb) \(request)"
       + (blocked.isEmpty ? "" : "; \(blocked.map(Principal.replica).names) cannot")
     let (long, short): ([String], [String]) = (voters(n, isBrief: false), voters(n, isBrief: true))
     let others: [String] = earlierWork(n) + preliminaries(n)
@@ -44,7 +44,7 @@ extension AdvancePlan {
       (prePrepared, "pre-prepare", "preparing", pluralised(thresholds.prepares, "PREPARE")),
     ]
     return groups.filter { !$0.ids.isEmpty }.map {
-      "\(EventFormatter.list($0.ids.sorted())) had to \($0.verb) it, "
+      "\($0.ids.sorted().joinedAsList()) had to \($0.verb) it, "
         + (isBrief ? "for \($0.votes)" : "because \($0.goal) takes \($0.votes)")
     }
   }
@@ -91,7 +91,7 @@ extension EndViewPlan {
       return "\(count) \(count == 1 ? kind.rawValue : kind.pluralName)"
     }
     return [byKind.joinedAsList(), pluralised(lostMessages.count, "message")].map {
-      "\(timeouts) \($0) in flight \(lostMessages.count == 1 ? "is" : "are") lost."
+      "\(timeouts) \($0) in flight \(agreeing("are", with: lostMessages.count)) lost."
     }
   }
 }

@@ -40,7 +40,7 @@ extension MechanismFormatter {
       return obstacle + ["\(start), and \(second.replicas.names) \(time(of: second))" + join]
     }
     return obstacle + [
-      "when \(words.clause(repair)), \(first.replicas.with("have", "has")) already left \(formatter.label(failed.view))",
+      "when \(words.clause(repair)), \(first.replicas.with("have")) already left \(formatter.label(failed.view))",
       "\(second.replicas.with("time")) out \(time(of: second))" + join,
     ]
   }

@@ -22,7 +22,7 @@ struct MechanismFormatter {
     case .tooLateToStop(let ids):
       ["\(words.acts(causes.faults[ids])), but enough votes have already been sent"]
     case .nextRequestStalls(let obstacle): ["the next request will stall: \(clause(obstacle))"]
-    case .noTimer(let ids): ["\(ids.with("have", "has")) no timer running"]
+    case .noTimer(let ids): ["\(ids.with("have")) no timer running"]
     case .repeatedVotes(let id, let voters):
       ["\(id) counts the COMMIT of \(voters.names) more than once"]
     case .idleFaults(let count, isFinal: false):
@@ -42,7 +42,7 @@ struct MechanismFormatter {
     case .regularChanges(let views): [regularChanges(to: views)]
     case .othersJoin(let count):
       [
-        "\(formatter.votes(count, .viewChange, for: .join)) \(count == 1 ? "makes" : "make") the others join"
+        "\(formatter.votes(count, .viewChange, for: .join)) \(agreeing("make", with: count)) the others join"
       ]
     case .furtherFailures(let failures): [clause(failures)]
     case .futileViewChanges(let count):
@@ -64,7 +64,7 @@ struct MechanismFormatter {
     case .newProposal(let digest, let n, nil):
       ["\(formatter.name(of: digest)) is proposed again at \(n.label)"]
     case .executedBefore(let digest, let ids):
-      ["\(ids.with("do", "does")) not execute \(formatter.name(of: digest)) a second time"]
+      ["\(ids.with("do")) not execute \(formatter.name(of: digest)) a second time"]
     case .passedOn(let copy):
       [
         "in the end, \(copy.from) passes \(copy.message.author)'s \(copy.message.kind.rawValue) on to \(copy.to)"
@@ -87,11 +87,11 @@ struct MechanismFormatter {
       [transfer(event, at: nodes, isBeforeResult: isBeforeResult)]
     case .catchUp(let events):
       events.suffix(1).map {
-        "\(events.compactMap(\.kind.participant).with("catch", "catches")) up by \(formatter.secondsText($0.time))"
+        "\(events.compactMap(\.kind.participant).with("catch")) up by \(formatter.secondsText($0.time))"
       }
     case .leftBehind(let ids, afterShortTimeout: true):
-      ["\(ids.with("time")) out alone, and \(ids.count == 1 ? "is" : "are") left behind"]
-    case .leftBehind(let ids, _): ["\(ids.with("are", "is")) left behind"]
+      ["\(ids.with("time")) out alone, and \(agreeing("are", with: ids.count)) left behind"]
+    case .leftBehind(let ids, _): ["\(ids.with("are")) left behind"]
     case .primaryStaysDown: ["the next request will need \(aViewChange)"]
     case .unfinishedViewChange(let view): ["the change to \(formatter.label(view)) is unfinished"]
     case .order(let requests): [order(requests)]
@@ -104,7 +104,7 @@ struct MechanismFormatter {
       ["later requests finish within \(words.seconds(latency))"]
     case .laterViewChanges(let count, let end):
       [
-        "\(pluralised(count, "more " + words.viewChangeNoun)) \(count == 1 ? "follows" : "follow") by \(formatter.secondsText(end))"
+        "\(pluralised(count, "more " + words.viewChangeNoun)) \(agreeing("follow", with: count)) by \(formatter.secondsText(end))"
       ]
     case .limitedHorizon(let end):
       ["the traffic was followed only until \(formatter.secondsText(end))"]
@@ -171,7 +171,7 @@ struct MechanismFormatter {
     let bound: String =
       formatter.protocol.toleratesOnlyCrashes
       ? "\(words.world.protocolName) tolerates only crashes"
-      : "\(pluralised(byzantine.count, "Byzantine replica")) \(byzantine.count == 1 ? "is" : "are") more than f = \(words.world.guarantee.byzantineFaultsTolerated)"
+      : "\(pluralised(byzantine.count, "Byzantine replica")) \(agreeing("are", with: byzantine.count)) more than f = \(words.world.guarantee.byzantineFaultsTolerated)"
     return causes.result.ending == .settled ? "there is no guarantee: " + bound : bound
   }
 

@@ -14,7 +14,7 @@ struct ObstacleFormatter {
     switch obstacle {
     case .tooFewRunning([], _): "no replica is running"
     case .tooFewRunning(let ids, let quorum):
-      "only \(ids.with("are", "is")) running, short of a quorum of \(quorum)"
+      "only \(ids.with("are")) running, short of a quorum of \(quorum)"
     case .tooFewVoters([], _): "no replica's votes count"
     case .tooFewVoters(let ids, let quorum):
       "that leaves the votes of \(ids.names), short of a quorum of \(quorum)"

@@ -15,13 +15,13 @@ extension OutcomeFormatter {
     case .executedTentatively: "\(nodes.with("execute")) tentatively, without waiting for COMMITs"
     case .requestResent: "\(nodes.with("resend")) the request"
     case .repeatSkipped: "\(nodes.with("skip")) the repeat, which has the same timestamp"
-    case .timeout(_, isForced: true): "\(nodes.with("are", "is")) made to time out"
+    case .timeout(_, isForced: true): "\(nodes.with("are")) made to time out"
     case .timeout: "\(nodes.with("time")) out"
     case .regularViewChange: "\(nodes.with("start")) a regular view change"
     case .executed: "\(nodes.with("execute")) a request"
     case .nullExecuted: "\(nodes.with("execute")) a null request"
     case .rolledBack: "\(nodes.with("roll")) back a tentative execution"
-    case .stateFetched: "\(nodes.with("fetch", "fetches")) a checkpoint's state"
+    case .stateFetched: "\(nodes.with("fetch")) a checkpoint's state"
     case .checkpointStable: "a checkpoint becomes stable at \(nodes.names)"
     case .membersChanged: "\(nodes.with("adopt")) the new membership"
     case .violated(let invariant): "\(invariant.name) is violated"
@@ -41,13 +41,13 @@ extension OutcomeFormatter {
       "the others join only after \(count) replicas have asked"
         + (count == world.cluster.weakQuorum ? " (f + 1)" : "")
     case .otherVotes(let quorum?):
-      "\(quorum.map(Principal.replica).with("are", "is")) a quorum of \(quorum.count)"
+      "\(quorum.map(Principal.replica).with("are")) a quorum of \(quorum.count)"
     case .otherVotes: "the other votes make a quorum of \(world.settings.voteThresholds.quorum)"
     case .earlierVotes: "the votes already sent still count"
     case .oneOperation(let operation): "only one of them is executed (\(operation))"
     case .relay(let copy): "\(copy.from) forwards the request to \(copy.to)"
     case .otherReplies(let ids):
-      "the client needs only what \(ids.map(Principal.replica).with("reply", "replies"))"
+      "the client needs only what \(ids.map(Principal.replica).with("reply"))"
     }
   }
 
@@ -56,7 +56,7 @@ extension OutcomeFormatter {
     switch group.label {
     case .rejected(.newViewComputed):
       return
-        "\(nodes.with("recompute")) the re-proposals and \(nodes.count == 1 ? "rejects" : "reject") the NEW-VIEW of \(group.senders.names)"
+        "\(nodes.with("recompute")) the re-proposals and \(agreeing("reject", with: nodes.count)) the NEW-VIEW of \(group.senders.names)"
     case .rejected(.newViewQuorum):
       return "\(nodes.with("reject")) the NEW-VIEW, which has too few valid VIEW-CHANGEs"
     case .rejected(let rule):
@@ -189,12 +189,12 @@ extension OutcomeFormatter {
     case .undecided: return "the run is undecided"
     case .stalled:
       return
-        "\(waiting.with("are", "is")) left waiting after \(pluralised(result.resultCount, "result")), with \(views)"
+        "\(waiting.with("are")) left waiting after \(pluralised(result.resultCount, "result")), with \(views)"
     case .settled:
       let lagging: String =
         result.laggingReplicas.isEmpty
         ? ""
-        : ", and \(result.laggingReplicas.map(Principal.replica).with("are", "is")) left behind"
+        : ", and \(result.laggingReplicas.map(Principal.replica).with("are")) left behind"
       return
         (result.slowest.map {
           "the \(result.resultCount > 1 ? "slowest " : "")result comes after \(seconds($0.latency))"

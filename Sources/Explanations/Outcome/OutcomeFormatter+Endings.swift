@@ -51,7 +51,7 @@ extension OutcomeFormatter {
     case .phase(_, _, let id):
       let checkpoint: String =
         way.checkpoint.map {
-          ", which \(way.requestCount == 1 ? "takes" : "take") the others to checkpoint \($0.number)"
+          ", which \(agreeing("take", with: way.requestCount)) the others to checkpoint \($0.number)"
         } ?? ""
       return ["\(id) catches up by itself \(requests)\(checkpoint)"]
     case .view, .stableCheckpoint: return []
@@ -68,7 +68,7 @@ extension OutcomeFormatter {
       remedy.unhelpedClients.isEmpty
       ? "" : ", except that of \(remedy.unhelpedClients.map(Principal.client).names)"
     return [
-      "the command\(remedy.commands.count == 1 ? "" : "s") \(commands) would \(effect)\(exception)"
+      "the \(noun("command", for: remedy.commands.count)) \(commands) would \(effect)\(exception)"
     ]
   }
 }

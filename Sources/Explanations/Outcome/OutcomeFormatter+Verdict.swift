@@ -26,10 +26,10 @@ extension OutcomeFormatter {
     case .stalled
     where outcome.earlierViolation == nil && count > 0 && !served.contains(where: waiting.contains):
       return
-        "safe: \(served.with("are", "is")) served, but \(waiting.with("are", "is")) left waiting"
+        "safe: \(served.with("are")) served, but \(waiting.with("are")) left waiting"
     case .stalled:
       return (outcome.earlierViolation == nil ? "safe, but " : "")
-        + "\(start)\(waiting.with("are", "is")) left waiting"
+        + "\(start)\(waiting.with("are")) left waiting"
     case .undecided(let duration):
       return
         "undecided: \(start)\(waiting.with("wait")) for \(duration.microseconds / 1_000_000) s without progress"

@@ -23,7 +23,8 @@ extension EventFormatter {
         }
       return cluster.replacingFormulas(in: "\(causeText) 2f + 1 matching replies")
     case .mixedViews(let client, let views):
-      return "\(client) has tentative replies from views \(Self.list(views.map(\.name))), and only "
+      return
+        "\(client) has tentative replies from views \(views.map(\.name).joinedAsList()), and only "
         + "those of one view count together"
     case .otherResult(let replica, let isVersionMismatch):
       return isVersionMismatch
@@ -40,7 +41,7 @@ extension EventFormatter {
       return "after a timeout, \(client) asks all replicas for the full result"
     case .retries(let client, .committedReplies(let requiredCount)):
       return "after a timeout, \(client) asks again, and then needs only "
-        + (requiredCount == 1 ? "1 committed reply" : "\(requiredCount) committed replies")
+        + pluralised(requiredCount, "committed reply")
     case .readLost(let replica): return "the READ to \(replica) or its answer is lost"
     case .readWaits(let replica, let obstacle):
       return "\(replica) holds back its answer until \(awaitedEventText(for: obstacle))"
@@ -82,7 +83,7 @@ extension EventFormatter {
         }
       return "\(author)'s \(kind.rawValue) cannot count at \(receiver), because \(causeText)"
     case .invalidRequestMACs(let request, let replicas):
-      return "\(request) has an invalid MAC for \(Self.list(replicas))"
+      return "\(request) has an invalid MAC for \(replicas.joinedAsList())"
     case .unverifiedRequest(let replica, let n, let currentCount, let requiredCount):
       return "\(replica) cannot verify the request in the PRE-PREPARE for \(n.label), and "
         + describeMissingPrepares(
@@ -92,11 +93,11 @@ extension EventFormatter {
         + voteCountDetails(obstacle)
     case .acknowledgements(let author, let primary, let currentCount, let requiredCount):
       return
-        "\(primary) has \(currentCount) of \(requiredCount) required VIEW-CHANGE-ACK\(requiredCount == 1 ? "" : "s") "
+        "\(primary) has \(currentCount) of \(requiredCount) required \(noun("VIEW-CHANGE-ACK", for: requiredCount)) "
         + "for \(author)'s VIEW-CHANGE"
     case .unconfirmed(let replica, let view, let author, let currentCount, let requiredCount):
       return "\(replica) cannot verify \(author)'s VIEW-CHANGE in the NEW-VIEW for view "
-        + "\(view.name), and has \(currentCount) of \(requiredCount) required VIEW-CHANGE-ACK\(requiredCount == 1 ? "" : "s") "
+        + "\(view.name), and has \(currentCount) of \(requiredCount) required \(noun("VIEW-CHANGE-ACK", for: requiredCount)) "
         + "for it"
     default: return nil
     }
@@ -110,7 +111,7 @@ extension EventFormatter {
     let vouchingReplicasText: String =
       backupCount == 0
       ? "the primary vouches"
-      : "the primary and \(backupCount) backup\(backupCount == 1 ? "" : "s") vouch"
+      : "the primary and \(backupCount) \(noun("backup", for: backupCount)) vouch"
     let missingVotesText: String =
       missingCount == 1 ? "PREPARE from another backup is" : "PREPAREs from other backups are"
     return

@@ -68,7 +68,7 @@ extension EventFormatter {
     )
       -> String
     {
-      let votesText = "\(kind)s from \(Self.list(voters.sorted()))"
+      let votesText = "\(kind)s from \(voters.sorted().joinedAsList())"
       if voters.count < requirement.effectiveCount {
         let isRuleDisabled = replica.settings.rulesOff.contains(rule)
         let note: String =

@@ -130,8 +130,8 @@ extension EventFormatter {
     case .primary(let primary, let view, let problem):
       "\(primaryPhrase(primary, view)) \(self.describe(problem))"
     case .nobodySuspects(let replicas):
-      "no view-change timer is running, because \(Self.list(replicas)) "
-        + "\(replicas.count == 1 ? "does" : "do") not have the request"
+      "no view-change timer is running, because \(replicas.joinedAsList()) "
+        + "\(agreeing("do", with: replicas.count)) not have the request"
     case .message(let kind, let from, let to, let problem):
       clause(kind, from, to, problem, under: parent)
     case .down(let replica):
@@ -144,7 +144,7 @@ extension EventFormatter {
     case .recovering(let replica): "\(replica) is recovering its state"
     case .misbehaves(let replica, let fault): "\(replica) \(misbehaviourPhrase(fault))"
     case .timer(let owner, let name, let expiryTime):
-      "\(owner)'s \(name.keyword) timer is set for \(secondsText(expiryTime))"
+      "\(owner)'s \(name.keyword) timer is set for \(expiryTime.roundedSecondsText) s"
     case .noTimer(let owner, let name, let idleReason): inactiveTimerClause(owner, name, idleReason)
     case .nothingRequested: "no client has sent another request"
     case .ruleOff(let rule): "the rule \(rule.name) is disabled"
@@ -160,7 +160,7 @@ extension EventFormatter {
     case .election(let kind, let view, let replica, let receivedCount, let requiredCount):
       "\(primaryPhrase(replica, view)) has \(Self.tallyText(receivedCount, of: requiredCount, kind))"
     case .split: "the link faults prevent any new request from committing"
-    case .next(let eventTime): "the next event is at \(secondsText(eventTime))"
+    case .next(let eventTime): "the next event is at \(eventTime.roundedSecondsText) s"
     case .viewChanges, .notAsked, .elsewhere, .laterViewChange, .awaitsNewView, .fewActive:
       viewChangeClause(fact)
     default: describeOptimisationDelay(fact) ?? sequenceNumberClause(fact)
@@ -188,7 +188,7 @@ extension EventFormatter {
     case .waitsForLower(let replica, let n, let lowerSequence):
       "\(replica) has committed \(n.label) but must execute \(lowerSequence.label) first"
     case .decidedByOthers(let replica, let n, let epoch, let members):
-      "\(n.label) belongs to epoch \(epoch), whose members are \(EventFormatter.list(members)), not "
+      "\(n.label) belongs to epoch \(epoch), whose members are \(members.joinedAsList()), not "
         + "\(replica)"
     case .windowFull(let replica, let n, let highWatermark):
       "\(n.label) is above \(replica)'s high watermark (H = \(highWatermark.number))"
@@ -219,7 +219,7 @@ extension EventFormatter {
     case .awaitsNewView(let replica, let view, let primary):
       "\(replica) has not accepted \(primary)'s NEW-VIEW for view \(view.name)"
     case .fewActive(let view, let activeCount, let requiredCount):
-      "\(activeCount) of \(requiredCount) required replicas \(activeCount == 1 ? "is" : "are") active in \(terms.view) "
+      "\(activeCount) of \(requiredCount) required replicas \(agreeing("are", with: activeCount)) active in \(terms.view) "
         + "\(view.name)"
     default: ""
     }
@@ -289,7 +289,7 @@ extension EventFormatter {
       ? "\(from)'s \(kind.rawValue)" : "\(kind.rawValue) from \(from) to \(to)"
     return switch problem {
     case .copy(.onItsWay(let arrivalTime), let id):
-      "\(message) (#\(id ?? 0)) arrives at \(secondsText(arrivalTime))"
+      "\(message) (#\(id ?? 0)) arrives at \(arrivalTime.roundedSecondsText) s"
     case .copy(.held, let id): "\(message) (#\(id ?? 0)) is held back"
     case .copy(.judged(let result), _) where result.verdict == .kept: "\(message) arrived too early"
     case .copy(.judged(let result), _): "\(message) was rejected: \(sentence(result))"

@@ -20,9 +20,9 @@ package struct OverlapFormatter {
         ? "Why \(names) cannot both prepare \(place)" : "The votes for \(names) \(place)"
     case .disagreement(let first, let second):
       if case .certificate = overlap.first.kind {
-        return "Why \(list([first, second])) prepare differently \(place)"
+        return "Why \([first, second].allNames) prepare differently \(place)"
       }
-      return "Why \(list([first, second])) disagree \(place)"
+      return "Why \([first, second].allNames) disagree \(place)"
     case .viewChange(let keeps, let digest):
       return
         "Why \(formatter.label(overlap.second.view)) \(keeps ? "keeps" : "drops") \(formatter.name(of: digest)) \(place)"
@@ -85,8 +85,10 @@ package struct OverlapFormatter {
       quorums.flatMap(\.impersonated), quorums.flatMap(\.repeated)
     )
     var sentences: [String] = []
-    if !forged.isEmpty { sentences.append("Votes were forged in the name of \(list(forged)).") }
-    if !repeated.isEmpty { sentences.append("One quorum counts \(list(repeated)) more than once.") }
+    if !forged.isEmpty { sentences.append("Votes were forged in the name of \(forged.allNames).") }
+    if !repeated.isEmpty {
+      sentences.append("One quorum counts \(repeated.allNames) more than once.")
+    }
     if overlap.hasAmbiguousDigest {
       sentences.append("Both quorums voted for one digest, but it stood for different requests.")
     } else if overlap.sharesCorrectReplica {
@@ -94,12 +96,12 @@ package struct OverlapFormatter {
         overlap.second.kind == .viewStart
         ? "but \(formatter.label(overlap.second.view)) still starts without \(requestName(overlap.first))"
         : "so a correct replica has counted for both"
-      sentences.append("The quorums share \(list(overlap.shared)), \(result).")
+      sentences.append("The quorums share \(overlap.shared.allNames), \(result).")
     } else {
       sentences.append(
         overlap.shared.isEmpty
           ? "The quorums share no replica."
-          : "The quorums share only Byzantine \(list(overlap.shared)).")
+          : "The quorums share only Byzantine \(overlap.shared.allNames).")
     }
     for quorum in overlap.laterExecutions {
       guard case .execution(_, let id) = quorum.kind else { continue }
@@ -110,7 +112,7 @@ package struct OverlapFormatter {
     if !overlap.disabledRules.isEmpty {
       let names: [String] = overlap.disabledRules.map(\.name)
       sentences.append(
-        "Disabled \(names.count == 1 ? "rule" : "rules"): \(names.joinedAsList())"
+        "Disabled \(noun("rule", for: names.count)): \(names.joinedAsList())"
           + (isIncomplete ? " (\(overlap.cluster.quorum) votes required)." : "."))
     } else if isIncomplete {
       sentences.append("The protocol requires \(overlap.cluster.quorum) in each.")
@@ -121,13 +123,13 @@ package struct OverlapFormatter {
   /// The whole picture as one paragraph.
   package var paragraph: String {
     let rows: [String] = [overlap.first, overlap.second].map {
-      "\(label(of: $0).sentenceCased): \($0.members.isEmpty ? "none" : list($0.members))"
+      "\(label(of: $0).sentenceCased): \($0.members.isEmpty ? "none" : $0.members.allNames)"
         + (overlap.emptyPlaces(in: $0) > 0 && !overlap.isFailure
           ? " (\(overlap.isGuaranteed ? "a quorum is" : "the protocol requires") \(overlap.cluster.quorum))."
           : ".")
     }
     let shared: [String] =
-      overlap.isFailure || overlap.shared.isEmpty ? [] : ["In both: \(list(overlap.shared))."]
+      overlap.isFailure || overlap.shared.isEmpty ? [] : ["In both: \(overlap.shared.allNames)."]
     return (["\(title)."] + rows + shared + [conclusion]).joined(separator: " ")
   }
 
@@ -141,9 +143,5 @@ package struct OverlapFormatter {
 
   private func requestName(_ quorum: QuorumOverlap.Quorum) -> String {
     quorum.digest.map(formatter.name) ?? ""
-  }
-
-  private func list(_ replicas: [ReplicaID]) -> String {
-    EventFormatter.list(replicas.uniqued().sorted())
   }
 }

@@ -44,10 +44,12 @@ package struct PredicateFormatter: Sendable {
   }
 
   package var committed: Statement {
-    let needed = pluralised(predicates.cluster.weakQuorum, "correct replica")
+    let cluster = predicates.cluster
+    let needed = pluralised(cluster.blockingSetSize, "correct replica")
+    let formula = cluster.blockingSetSize == cluster.weakQuorum ? "f + 1" : "one in every quorum"
     return statement(
       "committed", "m, v, n", predicates.committed,
-      needs: "\(needed) (f + 1) to be prepared; \(whoIsPrepared)")
+      needs: "\(needed) (\(formula)) to be prepared; \(whoIsPrepared)")
   }
 
   private var whoIsPrepared: String {
@@ -55,7 +57,7 @@ package struct PredicateFormatter: Sendable {
     return switch replicas.count {
     case 0: "none is"
     case 1: "\(replicas[0]) is"
-    case 2...4: "\(EventFormatter.list(replicas)) are"
+    case 2...4: "\(replicas.joinedAsList()) are"
     default: "\(replicas.count) are"
     }
   }

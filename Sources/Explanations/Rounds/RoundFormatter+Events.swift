@@ -15,7 +15,7 @@ extension RoundFormatter {
         $0.hasSuffix(".") ? String($0.dropLast()) : $0
       }
     case (.retransmission, .receive(_, .request(let request), let from, let to, _)):
-      "\(from) relays \(request.client)'s request to \(to) again"
+      "\(from) relays \(request.client)'s request to \(to)"
     case (.retransmission, .receive(_, let message, _, _, _)) where group.events.count > 1:
       "resent \(message.kind.pluralName) from \(group.nodes.names) reach \(group.recipients.names)"
     case (.retransmission, .receive(_, let message, let from, let to, _)):
@@ -38,14 +38,14 @@ extension RoundFormatter {
     let (requests, view): (String, String) = (
       self.requests(of: group.events), first.view.map(formatter.label) ?? ""
     )
-    let replies: [String] = group.kindsSent(among: [.reply]).map { _ in verb("reply", "replies") }
+    let replies: [String] = group.kindsSent(among: [.reply]).map { _ in verb("reply") }
     let lastNumber: Int = group.events.compactMap(\.sequence).max()?.number ?? 0
     let ownRequests: String = isOne ? "the request" : "their requests"
     switch first.kind {
     case .request: return [requestPhrase(group)]
     case .resend where world.settings.maxOutstanding > 1:
       return ["\(verb("resend")) every request that has no result"]
-    case .resend: return ["\(verb("have", "has")) no result", "\(verb("resend")) \(ownRequests)"]
+    case .resend: return ["\(verb("have")) no result", "\(verb("resend")) \(ownRequests)"]
     case .repeatedResend: return ["\(verb("resend")) again"]
     case .relay:
       let startsTimers: Bool = group.events.allSatisfy {
@@ -64,7 +64,7 @@ extension RoundFormatter {
     case .rejection: return ["\(verb("reject")) \(rejectedMessage(first))"]
     case .acceptance:
       return ["\(verb("accept")) \(requests)"] + sends([.prepare, .prepareOk, .accepted])
-    case .prepared: return ["\(verb("have", "has")) prepared \(requests)"] + sends([.commit])
+    case .prepared: return ["\(verb("have")) prepared \(requests)"] + sends([.commit])
     case .tentativeExecution: return ["\(verb("execute")) \(requests) tentatively"] + replies
     case .committed where group.events.allSatisfy(wasExecutedEarlier):
       return [
@@ -86,6 +86,7 @@ extension RoundFormatter {
       return ["\(verb("time")) out", "\(sent ?? verb("ask")) for \(view)"]
     case .regularViewChange: return ["\(verb("start")) the regular change to \(view)"]
     case .join: return ["\(verb("join")) the change to \(view)"]
+    case .moveOn: return ["\(verb("ask")) for \(view)"]
     case .viewChangeVote:
       return sends([first.message?.kind].compactMap(\.self)).map { "\($0) for \(view)" }
     case .newView:
@@ -126,7 +127,7 @@ extension RoundFormatter {
   private func requestPhrase(_ group: RoundSummary.Group) -> String {
     guard group.events.count == 1,
       case .observed(_, .requested(let request)) = group.first.source.kind
-    else { return "\(group.nodes.count == 1 ? "sends" : "send") \(group.events.count) requests" }
+    else { return "\(agreeing("send", with: group.nodes.count)) \(group.events.count) requests" }
     return "asks to \(request.operation.phrase)"
   }
 
@@ -136,7 +137,7 @@ extension RoundFormatter {
     else {
       let count: String =
         group.events.count == group.nodes.count ? "their" : "\(group.events.count)"
-      return ["\(group.nodes.count == 1 ? "accepts" : "accept") \(count) results"]
+      return ["\(agreeing("accept", with: group.nodes.count)) \(count) results"]
     }
     return ["accepts the result \(quoted(result))"]
   }

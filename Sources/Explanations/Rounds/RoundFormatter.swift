@@ -146,7 +146,7 @@ package final class RoundFormatter {
     switch group.first.kind {
     case _ where group.isMain || group.events.contains(where: \.violatesInvariant): .main
     case .proposal where summary.round.kind == .newView: .main
-    case .timeout, .regularViewChange, .join, .newView, .command: .viewChange
+    case .timeout, .regularViewChange, .join, .moveOn, .newView, .command: .viewChange
     case .proposal, .acceptance, .prepared, .viewChangeVote, .unusualMessage, .retransmission: .vote
     case .rejection, .rollback, .fetch, .transfer, .result: .exception
     default: .otherEvent
@@ -201,12 +201,12 @@ package final class RoundFormatter {
     return switch state {
     case .holds(let digest): "\(nodes.with("hold")) \(names([digest]))"
     case .lacksProposal:
-      "\(nodes.with("have", "has")) no proposal for \(opening.sequence?.label ?? "it")"
+      "\(nodes.with("have")) no proposal for \(opening.sequence?.label ?? "it")"
     case .lacks(let phase):
-      "\(nodes.with("have", "has")) not \(phase.name) \(requests(of: [opening]))"
+      "\(nodes.with("have")) not \(phase.name) \(requests(of: [opening]))"
     case .crashedPrimary(let view):
       "\(nodes.names), the \(formatter.terms.primary) of \(formatter.label(view)), has crashed"
-    case .staysIn(let view): "\(nodes.with("are", "is")) still in \(formatter.label(view))"
+    case .staysIn(let view): "\(nodes.with("are")) still in \(formatter.label(view))"
     }
   }
 

@@ -48,7 +48,7 @@ package enum RuleCatalogue {
     let kindsSentByReplicas = allKinds.filter { $0 != .request && $0 != .read }
     if kinds == allKinds { return "all messages" }
     if kinds == kindsSentByReplicas { return "all messages except REQUESTs and READs" }
-    return EventFormatter.list(kinds.map { plural($0) })
+    return kinds.map { plural($0) }.joinedAsList()
   }
 
   private static func plural(_ kind: Message.Kind) -> String {

@@ -144,7 +144,7 @@ package final class RunStatusFormatter {
       let subject =
         change.areAllBackups ? "the \(formatter.terms.backup)s time" : change.askers.with("time")
       let join = change.joiners.isEmpty ? "" : "; \(change.joiners.with("join")) in"
-      return "\(subject) out, and \(change.askers.count == 1 ? "asks" : "ask") for \(view)" + join
+      return "\(subject) out, and \(agreeing("ask", with: change.askers.count)) for \(view)" + join
     }
   }
 

@@ -11,7 +11,7 @@ extension EventFormatter {
     guard !forged.isEmpty else { return repetition(among: messages) }
     let signers: [ReplicaID] = forged.compactMap(\.impersonator)
     return
-      "\(signers.names) made the \(forged.count == 1 ? "signature" : "signatures") of \(forged.map(\.author).names)"
+      "\(signers.names) made the \(noun("signature", for: forged.count)) of \(forged.map(\.author).names)"
   }
 
   private func repetition(among messages: [Message]) -> String? {

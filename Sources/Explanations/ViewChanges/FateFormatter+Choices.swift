@@ -15,7 +15,7 @@ extension FateFormatter {
       case 0: "No choice\(kind) carries it\(isUnprepared(fate) ? ": nobody prepared it" : "")."
       case tally.choiceCount: "All \(total) choices\(kind) carry it\(reasonForAll(tally, fate))."
       case let count:
-        "\(count.withThousandsSeparators) of \(total) choices\(kind) \(count == 1 ? "carries" : "carry") it\(condition(tally))."
+        "\(count.withThousandsSeparators) of \(total) choices\(kind) \(agreeing("carry", with: count)) it\(condition(tally))."
       }
     }
   }

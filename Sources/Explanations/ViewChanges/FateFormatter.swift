@@ -161,7 +161,7 @@ struct FateFormatter {
     }
     let clauses: [String] = [
       fate.executedBy.isEmpty
-        ? "" : "\(fate.executedBy.map(Principal.replica).with("do", "does")) not execute it again.",
+        ? "" : "\(fate.executedBy.map(Principal.replica).with("do")) not execute it again.",
       fate.rolledBackBy.isEmpty
         ? "" : "\(fate.rolledBackBy.names) must redo a tentative execution.",
     ].filter { !$0.isEmpty }

@@ -35,7 +35,7 @@ extension ViewChangeCaptions {
       return "\(primary) is the \(replicationProtocol.terms.primary) of \(viewName)"
         + (laggingReplicas.isEmpty
           ? ""
-          : "; \(EventFormatter.list(laggingReplicas)) \(laggingReplicas.count == 1 ? "has" : "have") not followed")
+          : "; \(laggingReplicas.joinedAsList()) \(agreeing("have", with: laggingReplicas.count)) not followed")
     }
     if table.isAbandoned {
       return

@@ -119,7 +119,7 @@ extension ViewChangeCaptions {
       let openingPhrases: [String] =
         waitingReplicas.count == 1
         ? ["\(waitingReplicas[0]) waits"]
-        : ["\(EventFormatter.list(waitingReplicas)) wait", "\(waitingReplicas.count) backups wait"]
+        : ["\(waitingReplicas.joinedAsList()) wait", "\(waitingReplicas.count) backups wait"]
       notes.append(ViewChangeNote(.waiting, openingPhrases.map { "\($0) for \(awaitedEvent)." }))
     }
     let silentReplicas: [ReplicaID] = table.viewChangeRows.filter { !$0.hasEntries }.map(\.sender)
@@ -134,7 +134,7 @@ extension ViewChangeCaptions {
       ViewChangeNote(
         .waiting,
         [
-          "\(EventFormatter.list(silentReplicas)) \(silentReplicas.count == 1 ? "has" : "have") sent no VIEW-CHANGE."
+          "\(silentReplicas.joinedAsList()) \(agreeing("have", with: silentReplicas.count)) sent no VIEW-CHANGE."
         ])
     ]
   }
@@ -185,7 +185,7 @@ extension ViewChangeCaptions {
     let timeoutTexts: [String] = backedOffReplicas.map(world.currentTimeout).uniqued().map {
       timeout in
       "\(timeout.text) at "
-        + EventFormatter.list(backedOffReplicas.filter { world.currentTimeout(of: $0) == timeout })
+        + backedOffReplicas.filter { world.currentTimeout(of: $0) == timeout }.joinedAsList()
     }
     let texts: [String] = [
       timeoutTexts.joined(separator: "; "),

@@ -23,7 +23,8 @@ extension ViewChangeFormatter {
 
   /// Names VIEW-CHANGEs by author, as in `R3's VIEW-CHANGE` or `the VIEW-CHANGEs of R2 and R3`.
   func viewChangesPhrase(of authors: [ReplicaID]) -> String {
-    authors.count == 1 ? "\(authors[0])'s VIEW-CHANGE" : "the VIEW-CHANGEs of \(list(authors))"
+    authors.count == 1
+      ? "\(authors[0])'s VIEW-CHANGE" : "the VIEW-CHANGEs of \(authors.joinedAsList())"
   }
 
   /// Describes what the new primary needs before it can send NEW-VIEW.
@@ -41,7 +42,7 @@ extension ViewChangeFormatter {
 
   /// Lists replicas with the required count, as in `R1 and R2 (2 needed)`.
   private func listWithThreshold(_ replicas: [ReplicaID], _ requiredCount: Int) -> String {
-    "\(replicas.isEmpty ? "no replica" : list(replicas)) (\(requiredCount) needed)"
+    "\(replicas.isEmpty ? "no replica" : replicas.joinedAsList()) (\(requiredCount) needed)"
   }
 
   // MARK: One VIEW-CHANGE
@@ -60,8 +61,8 @@ extension ViewChangeFormatter {
       "\($0.sequence.number) (state digest \($0.digest.description.prefix(8)))"
     }
     var lines: [String] = [
-      "h = \(claims.low.number), C claims checkpoint\(checkpointTexts.count == 1 ? "" : "s") "
-        + EventFormatter.list(checkpointTexts),
+      "h = \(claims.low.number), C claims \(noun("checkpoint", for: checkpointTexts.count)) "
+        + checkpointTexts.joinedAsList(),
       "P claims as prepared: " + requestListText(claims.prepared),
       "Q claims as pre-prepared: " + requestListText(claims.prePrepared),
     ]
@@ -192,7 +193,7 @@ extension ViewChangeFormatter {
     {
       let replicaList: String =
         candidate.prePreparedReplicas.isEmpty
-        ? "no replica" : "only \(list(candidate.prePreparedReplicas))"
+        ? "no replica" : "only \(candidate.prePreparedReplicas.joinedAsList())"
       return [
         "\(replicaList) pre-prepared \(request) in view \(candidate.entry.view.name) or later, so the claim may be invented",
         "\(replicaList) pre-prepared \(request), so it may be invented",
@@ -210,13 +211,14 @@ extension ViewChangeFormatter {
         $0.lowWatermark < candidate.entry.sequence
       }.map(\.replica)
       guard !conflictingReplicas.isEmpty else {
-        let replicaList: String = list(possiblyConflictingViewChanges.map(\.replica).sorted())
+        let replicaList: String = possiblyConflictingViewChanges.map(\.replica).sorted()
+          .joinedAsList()
         return [
           "\(replicaList) discarded this seq and cannot rule out a conflict",
           "\(replicaList) discarded it",
         ]
       }
-      let replicaList: String = list(conflictingReplicas.sorted())
+      let replicaList: String = conflictingReplicas.sorted().joinedAsList()
       return [
         "\(replicaList) reported something else in that view, or something in a later view",
         "\(replicaList) reported something else",
@@ -236,7 +238,7 @@ extension ViewChangeFormatter {
   {
     let candidateLines: [String] = Self.candidates(row).map { candidate in
       "\(formatter.phrase(for: candidate.entry.digest)) from view \(candidate.entry.view.name), "
-        + "claimed by \(list(candidate.claimants)): no conflict at "
+        + "claimed by \(candidate.claimants.joinedAsList()): no conflict at "
         + "\(listWithThreshold(candidate.nonConflictingReplicas, decision.quorum)); vouched for by "
         + listWithThreshold(candidate.prePreparedReplicas, decision.weakQuorum)
     }

@@ -50,7 +50,7 @@ extension ViewChangeFormatter {
     let checkpointProofText: String =
       signers.isEmpty
       ? "C is empty, because the initial state needs no proof"
-      : "C has CHECKPOINTs from \(list(signers)) for state digest "
+      : "C has CHECKPOINTs from \(signers.joinedAsList()) for state digest "
         + (stableCheckpoint.digest.map { String($0.description.prefix(8)) } ?? "(none)")
         + remark(on: formatter.forgery(in: stableCheckpoint))
     var lines: [String] = ["h = \(stableCheckpoint.sequence.number), \(checkpointProofText)"]
@@ -70,7 +70,7 @@ extension ViewChangeFormatter {
 
   private func text(of proof: PreparedProof) -> String {
     "\(formatter.phrase(for: proof.digest)), prepared in view \(proof.view.name) (PRE-PREPARE from "
-      + "\(proof.prePrepare.replica), PREPAREs from \(list(proof.prepares.map(\.replica).sorted())))"
+      + "\(proof.prePrepare.replica), PREPAREs from \(proof.prepares.map(\.replica).sorted().joinedAsList()))"
       + remark(on: formatter.forgery(in: proof))
   }
 
@@ -221,13 +221,13 @@ extension ViewChangeFormatter {
     guard let claims = row.claimsInViewChanges else { return [] }
     return claims.candidates.filter { claims.outcome != .chosen($0.entry) }.map { candidate in
       let claim: String =
-        "\(list(candidate.claimants))'s claim of \(formatter.phrase(for: candidate.entry.digest))"
+        "\(candidate.claimants.joinedAsList())'s claim of \(formatter.phrase(for: candidate.entry.digest))"
       return rejectionExplanations(to: candidate, in: derivation).map { "\(claim) fails: \($0)" }
     }
   }
 }
 
-extension ViewChangeRecord.ViewChangeStart.Cause {
+extension ViewChangeCause {
   fileprivate var phrase: String {
     switch self {
     case .timeout: "after its timer expired"

@@ -1,4 +1,5 @@
 package import Evidence
+internal import Language
 package import PBFT
 internal import Simulation
 
@@ -52,7 +53,7 @@ extension ViewChangeFormatter {
       newView.deliveryRecord(at: id).status.rejection.map { (id, formatter.sentence($0)) }
     }
     let rejectionTexts: [String] = rejections.map(\.reason).uniqued().map { reason in
-      "rejected by \(list(rejections.filter { $0.reason == reason }.map(\.replica))): \(reason)"
+      "rejected by \(rejections.filter { $0.reason == reason }.map(\.replica).joinedAsList()): \(reason)"
     }
     let flawText: String =
       derivation.areProposalsDetermined
@@ -112,7 +113,7 @@ extension ViewChangeFormatter {
     }.map(\.id)
     return replicasThatExecuted.isEmpty
       ? nil
-      : "\(list(replicasThatExecuted)) already executed \(row.sequence.label) and will not execute it again"
+      : "\(replicasThatExecuted.joinedAsList()) already executed \(row.sequence.label) and \(agreeing("do", with: replicasThatExecuted.count)) not execute it again"
   }
 
   /// Says what happened to a message at one replica, such as `lost it in a crash`.

@@ -1,4 +1,5 @@
 internal import Evidence
+internal import Language
 internal import PBFT
 internal import Simulation
 
@@ -18,8 +19,8 @@ extension ViewChangeFormatter {
       let replicas: [ReplicaID] = matchingRollbacks.map(\.replica).sorted()
       let batchText: String = "\(formatter.name(of: entry.digest)) at \(entry.sequence.label)"
       return [
-        "\(list(replicas)) rolled back the tentative execution of \(batchText) on leaving view \(entry.view.name)",
-        "\(list(replicas)) rolled back the tentative execution of \(batchText)",
+        "\(replicas.joinedAsList()) rolled back the tentative execution of \(batchText) on leaving view \(entry.view.name)",
+        "\(replicas.joinedAsList()) rolled back the tentative execution of \(batchText)",
         "\(spaceSeparatedNames(replicas)) rolled back \(batchText)",
         "\(replicas.count) replicas rolled back \(batchText)",
       ]

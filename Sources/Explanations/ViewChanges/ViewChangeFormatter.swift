@@ -1,4 +1,5 @@
 package import Evidence
+internal import Language
 package import PBFT
 package import Simulation
 
@@ -53,7 +54,6 @@ package struct ViewChangeFormatter: Sendable {
   }
 
   /// Lists replicas, as in `R1, R2 and R3`.
-  package func list(_ replicas: [ReplicaID]) -> String { EventFormatter.list(replicas) }
 
   /// How this view's primary is chosen, as short text such as `1 mod 4`.
   package var primaryFormula: String {
@@ -93,8 +93,8 @@ package struct ViewChangeFormatter: Sendable {
       replicasInLaterViews.count >= settings.voteThresholds.weakQuorum
     {
       return
-        "View \(view.name) never started, because \(primary) sent no NEW-VIEW. \(replicaNames(replicasInLaterViews, byName, list)) "
-        + "\(replicasInLaterViews.count == 1 ? "has" : "have") moved on, first to view \(nextView.name)."
+        "View \(view.name) never started, because \(primary) sent no NEW-VIEW. \(replicaNames(replicasInLaterViews, byName)) "
+        + "\(agreeing("have", with: replicasInLaterViews.count)) moved on, first to view \(nextView.name)."
     }
     guard !replicasRequestingView.isEmpty else {
       return "A message names this view, but no replica following the protocol has requested it."
@@ -105,10 +105,10 @@ package struct ViewChangeFormatter: Sendable {
       ? viewChangeRecord.viewChangesHeldByPrimary(in: world).count
       : viewChangeRecord.viewChangesForNewView(in: world).count
     let viewRequestClause =
-      "\(replicaNames(replicasRequestingView, byName, list)) \(replicasRequestingView.count == 1 ? "has" : "have") requested \(viewName)"
+      "\(replicaNames(replicasRequestingView, byName)) \(agreeing("have", with: replicasRequestingView.count)) requested \(viewName)"
     if replicasRequestingView.count < joinThreshold.effectiveCount {
       return isOff(.join)
-        ? "\(viewRequestClause). No other replica will join, because rule join is disabled."
+        ? "\(viewRequestClause). No other replica joins, because rule join is disabled."
         : "\(viewRequestClause). Others join only when they have \(joinThreshold) VIEW-CHANGEs."
     }
     if !withPrimary { return "\(viewRequestClause)." }
@@ -131,10 +131,8 @@ package struct ViewChangeFormatter: Sendable {
   /// Lists the replicas by name.
   ///
   /// If `byName` is false and there are four or more, returns a count such as `5 replicas` instead.
-  private func replicaNames(
-    _ ids: [ReplicaID], _ byName: Bool, _ formatNames: ([ReplicaID]) -> String
-  ) -> String {
-    byName || ids.count < 4 ? formatNames(ids) : "\(ids.count) replicas"
+  private func replicaNames(_ ids: [ReplicaID], _ byName: Bool) -> String {
+    byName ? ids.allNames : ids.names
   }
 
   private func newViewSummary(
@@ -144,7 +142,7 @@ package struct ViewChangeFormatter: Sendable {
     guard sentCount > 0 else { return "\(primary) built a NEW-VIEW but withheld it." }
     let newViewsText: String = sentCount > 1 ? "\(sentCount) different NEW-VIEWs" : "NEW-VIEW"
     let replicasInViewText: String =
-      replicasInView.isEmpty ? "No replica" : replicaNames(replicasInView, byName, list)
+      replicasInView.isEmpty ? "No replica" : replicaNames(replicasInView, byName)
     var parts: [String] = [
       "\(newViewsText) sent" + (byName ? " at \(newView.time.roundedSecondsText) s" : "")
     ]
@@ -176,21 +174,21 @@ package struct ViewChangeFormatter: Sendable {
     }
     if !verifyingReplicas.isEmpty {
       parts.append(
-        "not yet verified by \(replicaNames(verifyingReplicas, byName, spaceSeparatedNames))")
+        "not yet verified by \(replicaNames(verifyingReplicas, byName))")
     }
     if !awaitingDelivery.isEmpty {
-      parts.append("in flight to \(replicaNames(awaitingDelivery, byName, spaceSeparatedNames))")
+      parts.append("in flight to \(replicaNames(awaitingDelivery, byName))")
     }
     if !rejectingReplicas.isEmpty {
-      parts.append("rejected by \(replicaNames(rejectingReplicas, byName, spaceSeparatedNames))")
+      parts.append("rejected by \(replicaNames(rejectingReplicas, byName))")
     }
     if !replicasReachedTooLate.isEmpty {
       parts.append(
-        "too late for \(replicaNames(replicasReachedTooLate, byName, spaceSeparatedNames))")
+        "too late for \(replicaNames(replicasReachedTooLate, byName))")
     }
     if !replicasWithoutNewView.isEmpty {
       parts.append(
-        "not received by \(replicaNames(replicasWithoutNewView, byName, spaceSeparatedNames))")
+        "not received by \(replicaNames(replicasWithoutNewView, byName))")
     }
     return parts.joined(separator: ", ") + ". \(replicasInViewText) entered \(viewName)."
   }

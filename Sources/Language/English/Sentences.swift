@@ -1,8 +1,9 @@
-extension [String] {
+extension Array where Element: CustomStringConvertible {
   /// The items as a list in a sentence: `R0, R1 and R2`.
   package func joinedAsList(with conjunction: String = "and") -> String {
-    guard let last, count > 1 else { return joined() }
-    return dropLast().joined(separator: ", ") + " \(conjunction) " + last
+    let items: [String] = map(\.description)
+    guard let last = items.last, count > 1 else { return items.joined() }
+    return items.dropLast().joined(separator: ", ") + " \(conjunction) " + last
   }
 }
 

@@ -156,8 +156,9 @@ extension Setting {
         ("fast", "replicas answer a get directly: 2 message delays (section 5.1)"))
     case .replies:
       Help(
-        "replies needed: f + 1 (weak) or 2f + 1", ("weak", "a client needs f + 1 matching replies"),
-        ("quorum", "a client needs 2f + 1 matching replies"))
+        "replies needed: f + 1 (weak) or a quorum",
+        ("weak", "a client needs f + 1 matching replies"),
+        ("quorum", "a client needs a quorum of matching replies"))
     case .digestReplies:
       Help(
         "only one replica sends the full result", ("off", "every replica sends the result"),

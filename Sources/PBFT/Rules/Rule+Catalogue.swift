@@ -19,7 +19,8 @@ extension Rule {
   public var title: String { definition.title }
 
   package func title(under settings: Settings) -> String {
-    definition.valueFromVariants(\.title, in: settings.protocol, under: settings) ?? title
+    settings.cluster.replacingFormulas(
+      in: definition.valueFromVariants(\.title, in: settings.protocol, under: settings) ?? title)
   }
 
   /// The full statement of the rule in English.

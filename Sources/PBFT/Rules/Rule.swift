@@ -685,7 +685,8 @@ extension RuleDefinition {
         protocols: [.pbft], topic: .recovery,
         purpose: .redundant(
           because:
-            "f + 1 correct replicas have the prepared batch on disk, so the batch commits again"),
+            "every quorum has a correct replica with the prepared batch on disk, so the batch commits again"
+        ),
         reportedValueKinds: [.n, .view, .executed])
     case .reconnect:
       RuleDefinition(
@@ -928,7 +929,7 @@ extension RuleDefinition {
     case .tentativeQuorum:
       RuleDefinition(
         name: "tentative-quorum", title: "2f + 1 tentative replies", source: .pbftPaper("5.1"),
-        "A client needs 2f + 1 matching replies if some of them are tentative. The request has then prepared at f + 1 correct replicas, so it survives a view change.",
+        "A client needs 2f + 1 matching replies if some of them are tentative. Every quorum then has a correct replica that has prepared the request, so it survives a view change.",
         protocols: [.pbft], topic: .optimisations, purpose: .safety,
         reportedValueKinds: [.have, .need],
         feature: .tentativeExecution)

@@ -80,7 +80,7 @@ private struct MomentReading {
     guard senders == .all else { return .sent(kind, by: senders.named) }
     // In Multi-Paxos, one replica's timeout starts the ballot.
     if kind == name.viewChangeKinds[0] {
-      return name.hasBallots ? .sent(kind, by: nil) : .backupsTimedOut
+      return name.hasBallots ? .sent(kind, by: nil) : .backupsAskedForView
     }
     // A replica sends its COMMIT when it has prepared, and its PREPARE when it has pre-prepared (§4.2).
     guard name == .pbft, kind == .prepare || kind == .commit else { return nil }

@@ -18,7 +18,7 @@ package struct FaultMoment: Hashable, Sendable {
     /// The sender is nil if any replica counts.
     case sent(Message.Kind, by: ReplicaID?)
     /// Every correct backup has asked for a new view.
-    case backupsTimedOut
+    case backupsAskedForView
     case enteredView(Replicas)
     case stableCheckpoint(at: Replicas)
     case result
@@ -54,7 +54,7 @@ package struct FaultMoment: Hashable, Sendable {
     case .reached(_, let replicas), .enteredView(let replicas), .stableCheckpoint(let replicas):
       replicas.named
     case .sent(_, let sender): sender
-    case .backupsTimedOut, .result, .requestResent, .timePassed: nil
+    case .backupsAskedForView, .result, .requestResent, .timePassed: nil
     }
   }
 

@@ -207,7 +207,7 @@ extension MenuItem {
   /// Returns the line that opens and closes a group.
   package static func heading(of group: Group, count: Int) -> MenuItem {
     MenuItem(
-      title: group.rawValue, tag: "\(count) \(count == 1 ? "entry" : "entries")",
+      title: group.rawValue, tag: "\(count) \(noun("entry", for: count))",
       explanation: "Enter opens or closes this group. A search also covers closed groups.",
       effect: .toggle(group))
   }

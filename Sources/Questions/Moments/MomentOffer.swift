@@ -43,7 +43,7 @@ struct MomentOffer: Sendable {
     let voted: Milestone = phases.contains(.prepared) ? .prepared : phases[0]
     // In Multi-Paxos, one replica's timeout starts a ballot, and no message announces it.
     let viewChange: [FaultMoment.Event] =
-      world.newViewKind.map { [.backupsTimedOut, .sent($0, by: nil)] }
+      world.newViewKind.map { [.backupsAskedForView, .sent($0, by: nil)] }
       ?? [.sent(name.viewChangeKinds[0], by: nil), .enteredView(.any)]
     let others: [FaultMoment.Event] = [
       .sent(name.viewChangeKinds[0], by: id), .sent(name.proposalKind, by: nil),

@@ -14,8 +14,8 @@ extension World {
       return Condition(sent: MessageFilter(kind, numbers: n...n), by: sender)
     case (.sent(let kind, let sender), .view(let view)):
       return Condition(sent: MessageFilter(kind, views: views(from: view)), by: sender)
-    case (.backupsTimedOut, .view(let view)):
-      let conditions = backupsThatMustTimeOut.map { timeout(at: $0, views: views(from: view)) }
+    case (.backupsAskedForView, .view(let view)):
+      let conditions = backupsThatMustAsk.map { timeout(at: $0, views: views(from: view)) }
       return conditions.first.map { conditions.dropFirst().reduce($0, Condition.and) }
     case (.enteredView(let replicas), .view(let view)): return .view(view, Scope(replicas))
     case (.stableCheckpoint(let replicas), .sequence(let n)):
@@ -60,11 +60,11 @@ extension World {
       let short = Condition(sent: MessageFilter(kind, views: view...view), by: sender)
       return holds(short) ? short : nil
     case (.sent, .sequence): return condition(for: moment)
-    case (.backupsTimedOut, .view(let view)):
+    case (.backupsAskedForView, .view(let view)):
       // The backup that has asked last is the one that had not asked a step earlier.
       var before = start.copyForTrialRun(for: .idle)
       _ = before.processEvents(dueBy: now, orUntil: nil, maxEvents: max(step - start.step - 1, 0))
-      return start.backupsThatMustTimeOut.map { timeout(at: $0, views: view...view) }.first {
+      return start.backupsThatMustAsk.map { timeout(at: $0, views: view...view) }.first {
         holds($0) && !before.holds($0)
       }
     default: return nil
@@ -101,7 +101,7 @@ extension World {
     return range.lowerBound
   }
 
-  private var backupsThatMustTimeOut: [ReplicaID] {
+  private var backupsThatMustAsk: [ReplicaID] {
     let lastPrimary = clusterView.enteredView.map(settings.primary)
     return correctReplicas.filter { $0 != lastPrimary }
   }

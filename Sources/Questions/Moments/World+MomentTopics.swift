@@ -18,7 +18,7 @@ extension World {
     }
     switch moment.event {
     case .stableCheckpoint, .sent(.checkpoint, _): return .sequence(nextCheckpointToBecomeStable)
-    case .backupsTimedOut, .enteredView: return .view(comingView)
+    case .backupsAskedForView, .enteredView: return .view(comingView)
     case .sent(let kind, _) where kind.role(in: settings.protocol) == .elect:
       return .view(comingView)
     case .reached, .sent: return .sequence(followedSequence(chosen: chosen))

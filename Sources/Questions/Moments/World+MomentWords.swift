@@ -35,7 +35,7 @@ extension World {
       if kind == settings.protocol.proposalKind { return "\(subject) proposed\(object)" }
       let article = kind == newViewKind ? "the" : "its"
       return "\(subject) sent \(article) \(kind.rawValue)\(request.map { " for " + $0 } ?? "")"
-    case .backupsTimedOut: return "the \(terms.backup)s have timed out"
+    case .backupsAskedForView: return "the \(terms.backup)s have asked for the next \(terms.view)"
     case .enteredView(let replicas):
       guard case .view(let view) = moment.topic else {
         return "\(subject(replicas)) entered the next \(terms.view)"

@@ -1,5 +1,6 @@
 internal import Explanations
 internal import Evidence
+internal import Language
 package import PBFT
 package import Simulation
 
@@ -63,7 +64,7 @@ package struct EquivocationPlan {
       commands = [.equivocate(id, Equivocation(against: last))]
     }
     explanation =
-      "\(id) sends false votes to \(EventFormatter.list(deceived)), and true ones to the others"
+      "\(id) sends false votes to \(deceived.joinedAsList()), and true ones to the others"
   }
 
   private mutating func planForPrimary(

@@ -106,7 +106,7 @@ package struct CourseSite {
       entry.scenario.metadata.minutes.map { "\($0) minutes" },
       sections.isEmpty
         ? nil
-        : "\(sections.count == 1 ? "section" : "sections") \(sections.joined(separator: ", "))",
+        : "\(noun("section", for: sections.count)) \(sections.joined(separator: ", "))",
     ]
     return
       "<li data-name=\"\(entry.name)\">\(entry.name.prefix(while: \.isNumber)). <a href=\"\(entry.fileName)\">\(entry.escapedTitle)</a> "

@@ -26,7 +26,7 @@ package struct CommandCount: Sendable {
         return
           "this \(isPrediction ? "would be" : "is") command \(count), but the limit is \(limit)"
       case .faults(let count, let limit):
-        let verb = isPrediction ? "would be" : count == 1 ? "is" : "are"
+        let verb = isPrediction ? "would be" : agreeing("are", with: count)
         return "\(pluralised(count, "replica")) \(verb) faulty, but the limit is \(limit)"
       case .steps(let limit): return "the run exceeds the limit of \(limit) steps"
       }

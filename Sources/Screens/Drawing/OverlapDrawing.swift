@@ -112,8 +112,8 @@ struct OverlapDrawing: Drawing {
   /// The picture in words.
   var plainModeText: String {
     guard isIntroductory else { return words.paragraph }
-    let first: String = EventFormatter.list(overlap.first.members.sorted())
-    let second: String = EventFormatter.list(overlap.second.members.sorted())
+    let first: String = overlap.first.members.sorted().joinedAsList()
+    let second: String = overlap.second.members.sorted().joinedAsList()
     return
       "Each version needs \(overlap.cluster.quorum) replicas. One has \(first); the other has \(second)."
   }

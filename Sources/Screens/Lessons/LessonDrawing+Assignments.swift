@@ -135,7 +135,7 @@ extension LessonDrawing {
       return hasSettled && scene.isInGradedExercise ? "not reached so far\(reason)" : nil
     }
     return
-      "a quorum needs \(quorum) replicas, but only \(runningCount) \(runningCount == 1 ? "is" : "are") up\(reason); "
+      "a quorum needs \(quorum) replicas, but only \(runningCount) \(agreeing("are", with: runningCount)) up\(reason); "
       + scene.hint(.goBack)
   }
 

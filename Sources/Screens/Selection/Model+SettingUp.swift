@@ -1,4 +1,5 @@
 internal import Explanations
+internal import Language
 internal import PBFT
 internal import Scenarios
 internal import Simulation
@@ -75,7 +76,7 @@ extension Model {
     do throws(CommandError) { commands = try world.commandsToStabilise(n, at: unstable) } catch {
       throw InputRefusal(error)
     }
-    let sentence = "Checkpoint \(n.number) is stable at \(EventFormatter.list(unstable))."
+    let sentence = "Checkpoint \(n.number) is stable at \(unstable.joinedAsList())."
     try give(.setUp(LogSetUp(commands: commands, sentences: [sentence])))
   }
 

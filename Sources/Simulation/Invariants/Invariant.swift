@@ -8,7 +8,8 @@ public import PBFT
 public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   /// No two correct replicas prepare different requests for the same view and sequence number.
   case preparedUnique
-  /// A request that is committed-local at a correct replica is prepared at f + 1 correct replicas.
+  /// A request that is committed-local at a correct replica is prepared at a correct replica in
+  /// every quorum: at f + 1 correct replicas if n = 3f + 1.
   case committedMeansPrepared
   /// A committed request keeps its sequence number in every later view.
   case committedSurvives
@@ -122,7 +123,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     case .committedMeansPrepared:
       (
         "Committed means prepared", .pbftPaper("4.2"),
-        "A request that is committed-local at a correct replica is prepared at f + 1 correct replicas."
+        "A request that is committed-local at a correct replica is prepared at a correct replica in every quorum."
       )
     case .committedSurvives:
       (

@@ -16,6 +16,8 @@ package struct PartialReplay: Sendable {
 
   /// If set, it follows the replay, which must then have no condition.
   package var progress: RunProgress?
+  /// If set, the events that `progress` follows are appended to it.
+  package var trace: [TraceEvent]?
   package private(set) var world: World
   /// If set, the replay ends just before the time of this entry.
   package var pausesBeforeEntry: Int?
@@ -106,6 +108,7 @@ package struct PartialReplay: Sendable {
     guard !hasDiverged || stillApplies(command, of: entry), let events = try? world.perform(command)
     else { return skippedCommands.append(command) }
     progress?.add(events, in: world)
+    trace? += events
     commands.append(command)
     if command.isFault { injectedFaultIndices.append(entryIndex) }
     checkCondition()
@@ -130,7 +133,8 @@ package struct PartialReplay: Sendable {
   private mutating func run(to end: Instant, maxEvents: Int) -> World.StopReason {
     let startStep: Int = world.step
     let reason: World.StopReason =
-      progress?.follow(&world, dueBy: end, maxEvents: maxEvents, stopsAtPossibleEnd: false)
+      progress?.follow(
+        &world, dueBy: end, maxEvents: maxEvents, stopsAtPossibleEnd: false, trace: &trace)
       ?? world.processEvents(
         dueBy: end, orUntil: checksOnlyAtEnd ? nil : condition, maxEvents: maxEvents)
     commands += Array(repeating: .step, count: world.step - startStep)

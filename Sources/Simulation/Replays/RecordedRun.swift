@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 
 /// A record of a run's commands, used to repeat the run with some of its faults removed.
 ///
@@ -83,5 +83,14 @@ package struct RecordedRun: Sendable {
         commandWithoutMessageIDs: command?.replacingIDsWithDescriptions(in: world),
         envelope: command?.reference.flatMap { try? world.envelope($0) }))
     eventCountAtCurrentTime = 0
+  }
+}
+
+extension RecordedRun.Entry {
+  /// Creates an entry for a command at a time; without a command, it runs all events up to then.
+  package init(_ command: Command?, at time: Instant, step: Int) {
+    self.init(
+      time: time, precedingEventCount: command == nil ? .max : 0, step: step, command: command,
+      commandWithoutMessageIDs: command, envelope: nil)
   }
 }

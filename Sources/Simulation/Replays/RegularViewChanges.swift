@@ -7,13 +7,14 @@ package struct RegularViewChanges: Sendable {
   /// The views that a timeout has asked for, and at most f rotation timers.
   private var viewsAfterTimeout: Set<View> = []
 
-  /// Adds the result of a rule that a replica has applied in the step that led to `world`.
-  mutating func add(_ result: RuleResult, at replica: ReplicaID, in world: World) {
-    guard result.verdict == .accepted, let number = result.values[.view] else { return }
-    let view: View = View(number)
-    switch result.rule {
-    case .regularViewChange: requestCounts[view, default: 0] += 1
-    case .timeout where !world.isFaulty(replica): viewsAfterTimeout.insert(view)
+  /// Adds an action of the step that led to `world`.
+  mutating func add(_ action: NodeAction, in world: World) {
+    guard case .askForView(let view, let cause) = action.kind, let id = action.replica else {
+      return
+    }
+    switch cause {
+    case .regularChange: requestCounts[view, default: 0] += 1
+    case .timeout where !world.isFaulty(id): viewsAfterTimeout.insert(view)
     default: return
     }
     // With f + 1 requests, the others join whether or not they time out (§4.5.2).

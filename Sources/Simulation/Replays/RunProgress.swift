@@ -70,9 +70,11 @@ package struct RunProgress: Sendable {
         } else {
           viewStarts.append((view, event))
         }
-      case .observed(.replica(let id), .held(let result))
-      where world.settings.rotationInterval != nil:
-        regularChanges.add(result, at: id, in: world)
+      case .observed(.replica(let id), .view(let next, false, _)):
+        if let action = NodeAction(event, in: events) { regularChanges.add(action, in: world) }
+        if !world.isFaulty(id), next > viewRequests.last?.view ?? view {
+          viewRequests.append((next, event.step))
+        }
       case .observed(.replica(let id), let observation) where !world.isFaulty(id):
         add(observation, event)
       default: break
@@ -88,18 +90,17 @@ package struct RunProgress: Sendable {
       guard requests.follows(name), executed[name] == nil else { return }
       (executed[name], lastSequence) = (n, max(lastSequence, n))
     case .executedBatch(let n, _) where n <= lastSequence: lastAdvance = (event.step, event.time)
-    case .view(let next, false, _) where next > viewRequests.last?.view ?? view:
-      viewRequests.append((next, event.step))
     case .epoch(let members): view = max(view, View(0, in: members.epoch))
     default: break
     }
   }
 
-  /// Runs and follows the events that are due by `end`.
+  /// Runs and follows the events that are due by `end`, and appends them to `trace` if that is set.
   ///
   /// With `stopsAtPossibleEnd`, the goal is a violation or any step after which the run may have settled.
   package mutating func follow(
-    _ world: inout World, dueBy end: Instant, maxEvents: Int, stopsAtPossibleEnd: Bool
+    _ world: inout World, dueBy end: Instant, maxEvents: Int, stopsAtPossibleEnd: Bool,
+    trace: inout [TraceEvent]?
   ) -> World.StopReason {
     var (events, eventsLeft): ([TraceEvent], Int) = ([], maxEvents)
     while let due = world.nextDueTime, due <= end {
@@ -108,6 +109,7 @@ package struct RunProgress: Sendable {
       events.removeAll(keepingCapacity: true)
       _ = world.processNextEvent(&events)
       add(events, in: world)
+      trace? += events
       guard stopsAtPossibleEnd else { continue }
       if violationStep == world.step
         || requests.isComplete && world.replicas(behind: lastSequence).isEmpty

@@ -8,8 +8,10 @@ package struct RoundEvent: Sendable {
     case request, requestArrival, relay, repeatedReply, resend, checkpoint, proposal
     case acceptance, tentativeExecution, prepared, committed, skipped, executed, read, fetch,
       transfer
-    case viewChangeVote, join, regularViewChange, timeout, viewEntry, newView, epoch, result,
-      command
+    case viewChangeVote, join
+    /// A replica asks for the next view, because it has rejected a NEW-VIEW.
+    case moveOn
+    case regularViewChange, timeout, viewEntry, newView, epoch, result, command
 
     /// Whether the event is a phase of one sequence number.
     package var isPhase: Bool { (Self.proposal ... .executed).contains(self) }
@@ -50,7 +52,7 @@ package struct RoundEvent: Sendable {
       case .prepared, .tentativeExecution: .prepared
       case .committed, .skipped, .executed, .read: .execution
       case .result: .result
-      case .timeout, .regularViewChange, .join: .viewChange
+      case .timeout, .regularViewChange, .join, .moveOn: .viewChange
       case .viewChangeVote: .viewChangeVote
       case .newView: .newView
       case .checkpoint: .checkpoint

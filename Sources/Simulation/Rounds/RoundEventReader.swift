@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Finds the ``RoundEvent``s in the trace, and leaves out what a node merely repeats.
+/// Picks the actions that a round mentions, and leaves out what a node merely repeats.
 struct RoundEventReader {
   private struct Key: Hashable {
     let kind: RoundEvent.Kind
@@ -27,20 +27,26 @@ struct RoundEventReader {
   /// Returns the events of the step that has led to `world`.
   mutating func events(in trace: [TraceEvent], _ world: World) -> [RoundEvent] {
     guard let trigger = trace.first else { return [] }
-    let isSilent: Bool = !trace.contains { if case .send = $0.kind { true } else { false } }
+    let actions: [NodeAction] = trace.actions
+    let isSilent: Bool = !actions.contains { if case .send = $0.kind { true } else { false } }
     var events: [RoundEvent] = []
-    noteUsualVotes(in: trace)
-    for source in trace {
-      if case .observed(let node, let observation) = source.kind.unwrappingTwin {
+    noteUsualVotes(among: actions)
+    for action in actions {
+      switch action.kind {
+      case .send, .withhold, .decline:
+        if let event = messageEvent(action, trace, world), isNew(event) {
+          events.append(event)
+        } else if case .send(let id, .request, .replica, _, _) = action.source.kind {
+          resentMessageIDs.insert(id)
+        }
+        if let event = unusualMessage(action.source, trace, world), isNew(event) {
+          events.append(event)
+        }
+      default:
         // What a Byzantine replica does only in its own log moves nothing on.
-        if isSilent, case .replica(let id) = node, world.isFaulty(id) { continue }
-        if let event = event(observation, at: node, source, trace, world) { events.append(event) }
-      } else if let event = messageEvent(source, trace, world), isNew(event) {
-        events.append(event)
-      } else if case .send(let id, .request, .replica, _, _) = source.kind {
-        resentMessageIDs.insert(id)
+        if isSilent, let id = action.replica, world.isFaulty(id) { continue }
+        if let event = event(action, trace, world) { events.append(event) }
       }
-      if let event = unusualMessage(source, trace, world), isNew(event) { events.append(event) }
     }
     if let event = triggerEvent(in: trace, before: events) { events.insert(event, at: 0) }
     switch trigger.kind {
@@ -55,11 +61,10 @@ struct RoundEventReader {
   }
 
   /// A vote that is sent with its phase is mentioned with that, and needs no event when it is resent.
-  private mutating func noteUsualVotes(in trace: [TraceEvent]) {
-    for case .observed(let node, .phase(let phase, let view, let n, let digest, _)) in trace.map(
-      \.kind.unwrappingTwin)
-    {
-      for case .send(_, let vote, node, _, _) in trace.map(\.kind)
+  private mutating func noteUsualVotes(among actions: [NodeAction]) {
+    for action in actions {
+      guard case .reach(let phase, let view, let n, let digest) = action.kind else { continue }
+      for case .send(let vote, _) in actions.lazy.map(\.kind)
       where vote.phaseOfVoter == phase && vote.view == view && vote.sequence == n
         && vote.digest == digest
       {
@@ -139,42 +144,48 @@ struct RoundEventReader {
     return event
   }
 
-  private mutating func messageEvent(_ source: TraceEvent, _ trace: [TraceEvent], _ world: World)
+  private mutating func messageEvent(_ action: NodeAction, _ trace: [TraceEvent], _ world: World)
     -> RoundEvent?
   {
+    func make(_ kind: RoundEvent.Kind) -> RoundEvent {
+      RoundEvent(kind, at: action.node, action.source, in: trace)
+    }
     var event: RoundEvent
-    switch source.kind {
-    case .send(let id, _, _, _, _) where source.kind.isResend(after: trace[0].kind):
-      resentMessageIDs.insert(id)
+    switch action.kind {
+    case .send(_, isResend: true):
+      if let id = action.source.kind.messageWithID?.id { resentMessageIDs.insert(id) }
       return nil
-    case .send(_, .fetch(let fetch), let from, _, _):
+    case .send(.fetch(let fetch), _):
       guard case .state(let n, _) = fetch.item else { return nil }
-      event = RoundEvent(.fetch, at: from, source, in: trace)
+      event = make(.fetch)
       event.sequence = n
-    case .send(_, let message, let from, _, _):
+    case .send(let message, _):
       if message.kind.role(in: world.settings.protocol) == .propose {
-        event = RoundEvent(.proposal, at: from, source, in: trace)
+        event = make(.proposal)
         (event.sequence, event.digest) = (message.sequence, message.digest)
       } else if [.doViewChange, .promise, .viewChangeAck].contains(message.kind) {
-        event = RoundEvent(.viewChangeVote, at: from, source, in: trace)
+        event = make(.viewChangeVote)
       } else if case .receive(_, .request(let request), .client, _, _) = trace[0].kind,
         message.kind == .reply
           || message.kind == .request && resendCounts[.client(request.client)] ?? 0 < 2
       {
-        event = RoundEvent(
-          message.kind == .reply ? .repeatedReply : .relay, at: from, source, in: trace)
+        event = make(message.kind == .reply ? .repeatedReply : .relay)
         event.request = RequestName(request)
         return event
       } else {
         return nil
       }
-    case .drop(_, let message, let from, _, .withheld):
+    case .withhold(let message):
       let role: Message.Kind.Role = message.kind.role(in: world.settings.protocol)
       guard role != .move, role != .ask else { return nil }
-      event = RoundEvent(.withholding, at: from, source, in: trace)
+      event = make(.withholding)
       if role == .propose { event.roundKind = .proposal }
       if message.kind == .newView || message.kind == .startView { event.roundKind = .newView }
-    case .receive(_, let message, let from, let to, let result) where result.verdict == .refused:
+    case .decline(.refused):
+      // The second copy of a replica is Byzantine, so its checks protect nobody.
+      guard case .receive(_, let message, let from, _, let result) = action.source.kind else {
+        return nil
+      }
       // A correct sender's message is usually rejected only for being late, which matters for a NEW-VIEW.
       let isFaulty: Bool =
         switch from {
@@ -182,69 +193,57 @@ struct RoundEventReader {
         case .client(let id): world.isFaulty(id)
         }
       guard isFaulty || result.rule == .authentic || message.kind == .newView else { return nil }
-      event = RoundEvent(.rejection, at: to, source, in: trace)
+      event = make(.rejection)
     default: return nil
     }
     event.view = event.message?.view
     return event
   }
 
-  private mutating func event(
-    _ observation: Observation, at node: Principal, _ source: TraceEvent, _ trace: [TraceEvent],
-    _ world: World
-  ) -> RoundEvent? {
+  private mutating func event(_ action: NodeAction, _ trace: [TraceEvent], _ world: World)
+    -> RoundEvent?
+  {
     func make(
       _ kind: RoundEvent.Kind, _ n: SequenceNumber? = nil, _ digest: Digest? = nil,
       view: View? = nil, request: RequestName? = nil
     ) -> RoundEvent {
-      var event: RoundEvent = RoundEvent(kind, at: node, source, in: trace)
+      var event: RoundEvent = RoundEvent(kind, at: action.node, action.source, in: trace)
       (event.view, event.sequence, event.digest, event.request) = (view, n, digest, request)
       return event
     }
     func leads(_ view: View) -> Bool {
-      node == .replica(world.settings(of: view).primary(of: view))
+      action.replica == world.settings(of: view).primary(of: view)
     }
-    switch (observation, node) {
-    case (.phase(let phase, let view, let n, let digest, _), _):
+    switch action.kind {
+    case .reach(let phase, let view, let n, let digest):
       if phase == .prepared { return make(.prepared, n, digest, view: view) }
       if phase == .committed || phase == .chosen { return make(.committed, n, digest, view: view) }
       return leads(view) ? nil : make(.acceptance, n, digest, view: view)
-    case (.executedBatch(let n, let digest), _):
-      let skips: [Bool] = trace.compactMap {
-        if case .observed(_, .executed(n, _, _, _, let isSkipped)) = $0.kind {
-          isSkipped
-        } else {
-          nil
-        }
-      }
-      return make(skips.isEmpty || skips.contains(false) ? .executed : .skipped, n, digest)
-    case (.executedTentatively(let execution), _):
-      return make(.tentativeExecution, execution.sequence, execution.batch.digest)
-    case (.rolledBack(let execution), _):
-      return make(.rollback, execution.sequence, execution.batch.digest)
-    case (.answeredRead(let request, _, _), _): return make(.read, request: RequestName(request))
-    case (.stable(let proof, _, _), _): return make(.checkpoint, proof.sequence)
-    case (.transferred(let n, _), _): return make(.transfer, n)
-    case (.view(let view, true, _), _):
+    case .executeBatch(let n, let digest, let isRepeat):
+      return make(isRepeat ? .skipped : .executed, n, digest)
+    case .executeTentatively(let n, let digest): return make(.tentativeExecution, n, digest)
+    case .rollBack(let n, let digest): return make(.rollback, n, digest)
+    case .answerRead(let name): return make(.read, request: name)
+    case .stabilise(let n): return make(.checkpoint, n)
+    case .installState(let n): return make(.transfer, n)
+    case .enterView(let view):
       // In Multi-Paxos, a follower adopts a ballot with its promise, before the ballot has a leader.
       if !leads(view), trace.contains(where: { $0.kind.messageWithID?.message.kind == .promise }) {
         return nil
       }
       return make(leads(view) ? .newView : .viewEntry, view: view)
-    case (.view(let view, false, _), _):
-      func hasFired(_ timer: TimerName) -> Bool {
-        trace.contains { $0.kind.unwrappingTwin == .timerFired(node, timer) }
-      }
-      if hasFired(.rotate) { return make(.regularViewChange, view: view) }
-      return make(hasFired(.viewChange) ? .timeout : .join, view: view)
-    case (.epoch(let members), .replica): return make(.epoch, view: View(0, in: members.epoch))
-    case (.accepted(let timestamp, _, _), .client(let id)):
-      return make(.result, request: RequestName(id, timestamp))
-    case (.requested(let request), _):
-      resendCounts[node] = nil
-      newRequests.insert(RequestName(request))
-      return make(.request, request: RequestName(request))
-    default: return nil
+    case .askForView(let view, .timeout): return make(.timeout, view: view)
+    case .askForView(let view, .regularChange): return make(.regularViewChange, view: view)
+    case .askForView(let view, .joinedOtherReplicas): return make(.join, view: view)
+    case .askForView(let view, .rejection): return make(.moveOn, view: view)
+    case .enterEpoch(let epoch):
+      return action.replica == nil ? nil : make(.epoch, view: View(0, in: epoch))
+    case .acceptResult(let name, _): return make(.result, request: name)
+    case .sendRequest(let name):
+      resendCounts[action.node] = nil
+      newRequests.insert(name)
+      return make(.request, request: name)
+    case .resendRequests, .send, .withhold, .decline, .execute, .skipRepeat, .forget: return nil
     }
   }
 }

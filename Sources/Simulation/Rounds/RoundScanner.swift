@@ -99,7 +99,7 @@ struct RoundScanner {
     case .command, .result, .fetch, .transfer: true
     case .request, .requestArrival, .resend:
       waiting.first.map { .client($0.name.client) } == event.node && followedSequence == nil
-    case .relay, .repeatedReply, .join: false
+    case .relay, .repeatedReply, .join, .moveOn: false
     case .rejection: [.proposal, .newView, .fetch].contains(open?.kind)
     case .checkpoint: isNew && waiting.isEmpty
     default: isNew && (!event.kind.isPhase || event.sequence == followedSequence ?? event.sequence)

@@ -58,7 +58,7 @@ package struct GradeReport: Sendable {
   package var reviewSummary: String? {
     reviewCount == 0
       ? nil
-      : "\(pluralised(reviewCount, "result")) \(reviewCount == 1 ? "is" : "are") marked for review"
+      : "\(pluralised(reviewCount, "result")) \(agreeing("are", with: reviewCount)) marked for review"
   }
 
   private var plainText: String {

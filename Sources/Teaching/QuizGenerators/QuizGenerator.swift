@@ -60,7 +60,7 @@ struct QuizGenerator {
 
   /// Formats replicas as `R1, R2 and R3`, or as `no replica` if there are none.
   func replicaListText(_ replicas: [ReplicaID]) -> String {
-    replicas.isEmpty ? "no replica" : replicas.sorted().map(\.description).joinedAsList()
+    replicas.isEmpty ? "no replica" : replicas.allNames
   }
 
   /// Describes the PRE-PREPARE and the matching votes that a replica has for a sequence number.

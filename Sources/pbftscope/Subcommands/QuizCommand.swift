@@ -77,7 +77,7 @@ struct QuizCommand: ParsableCommand {
   }
 
   private func reportTooFewQuestions(_ foundCount: Int) {
-    let questionNoun: String = foundCount == 1 ? "question" : "questions"
+    let questionNoun: String = noun("question", for: foundCount)
     let advice: String = kind.isEmpty ? "ask about another scenario" : "add kinds to --kind"
     StandardStreams.writeMessage(
       "pbftscope: --count \(count): found only \(foundCount) distinct \(questionNoun); for more, \(advice)"

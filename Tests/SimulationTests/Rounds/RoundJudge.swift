@@ -1,5 +1,6 @@
 import Evidence
 import Explanations
+import Language
 import PBFT
 import Simulation
 

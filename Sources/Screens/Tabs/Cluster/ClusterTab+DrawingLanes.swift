@@ -115,7 +115,7 @@ extension ClusterDrawing {
     let count: Int = world.replyVotes(at: client).receivedCount
     let haveSameResult = client.replies.allSatisfy { $0.hasSameResult(as: client.replies[0]) }
     guard count > 0, haveSameResult else { return ["waits"] }
-    let replies: String = count == 1 ? "1 reply" : "\(count) replies"
+    let replies: String = pluralised(count, "reply")
     return ["has \(replies)", replies]
   }
 

@@ -138,19 +138,16 @@ extension DiagramDrawing {
     let conflicting: [MessageDiagram.Arrow] = diagram.arrows.filter(diagram.isConflicting)
     let areAllFalseVotes: Bool = conflicting.allSatisfy { diagram.isFalseVote($0, in: world) }
     guard !conflicting.isEmpty, areAllFalseVotes else { return nil }
-    func names(_ nodes: [Principal]) -> String {
-      nodes.uniqued().sorted().map(\.description).joinedAsList()
-    }
     let recipients: [Principal] = conflicting.filter {
       $0.status.hasArrived && $0.status.category != .counted
     }.map(\.to)
     let votes: [Span] = [
       .symbol(glyphs.faulty, Style(.alert)),
-      Span(" false votes of \(names(conflicting.map(\.from)))", .fault),
+      Span(" false votes of \(conflicting.map(\.from).names)", .fault),
     ]
     guard !recipients.isEmpty else { return votes }
     let mark: [Span] = ["   ", .symbol(glyphs.notEqualSign, Style(.alert))]
-    let verdicts: [String] = [" not counted by \(names(recipients))", " not counted"]
+    let verdicts: [String] = [" not counted by \(recipients.names)", " not counted"]
     return firstFitting(width, verdicts.map { votes + mark + [Span($0, .fault)] } + [votes])
   }
 

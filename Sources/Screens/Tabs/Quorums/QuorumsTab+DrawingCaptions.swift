@@ -68,14 +68,14 @@ extension QuorumsDrawing {
       Span(scene.requestLabel(digest), style),
       Span(" = \(requestDescription(digest, table, isLong: isLong))"),
     ]
-    let columnsPreparedInEarlierView = table.columns.filter { column in
-      column.certificate.map { $0.digest == digest && (!column.isActive || $0.view != column.view) }
-        ?? false
-    }
-    if let view = columnsPreparedInEarlierView.first?.certificate?.view {
+    let certified = table.columns.filter { $0.certificate?.digest == digest }
+    let left = certified.first { !$0.isActive || $0.certificate?.view != $0.view }
+    if let view = left?.certificate?.view {
+      let prepared = table.columns.filter {
+        world.hasPrepared(digest, in: view, $0, table.sequence)
+      }
       let names =
-        columnsPreparedInEarlierView.count == table.columns.count
-        ? "all" : columnsPreparedInEarlierView.map(\.name).joined(separator: " ")
+        prepared.count == table.columns.count ? "all" : prepared.map(\.name).joined(separator: " ")
       spans.append(Span(", prepared in \(view) at \(names)", Style(.viewChange)))
     }
     return spans

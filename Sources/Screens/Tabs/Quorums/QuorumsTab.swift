@@ -1,6 +1,7 @@
 internal import Cells
 internal import Evidence
 internal import Explanations
+internal import Language
 internal import PBFT
 internal import Simulation
 

@@ -69,7 +69,7 @@ extension ViewChangeTab {
         throw CommandError("in that order, the replicas would send other VIEW-CHANGEs")
       }
       let words: String =
-        "\(primary) uses the VIEW-CHANGEs of \(EventFormatter.list(choice.senders.sorted()))"
+        "\(primary) uses the VIEW-CHANGEs of \(choice.senders.sorted().joinedAsList())"
       context.request(.playChoice(plan, words: words))
     } catch {
       context.showError(error.description)

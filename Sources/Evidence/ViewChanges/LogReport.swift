@@ -1,21 +1,30 @@
-internal import Explanations
-internal import PBFT
+package import PBFT
 
 /// What a replica tells a new primary about one sequence number.
-struct LogReport: Equatable {
+package struct LogReport: Hashable, Sendable {
   /// A request, and the view in which the replica prepared or accepted it.
-  struct Entry: Equatable {
-    let digest: Digest
-    let view: View?
+  package struct Entry: Hashable, Sendable {
+    package let digest: Digest
+    package let view: View?
+
+    package init(digest: Digest, view: View?) {
+      self.digest = digest
+      self.view = view
+    }
   }
 
-  let sender: ReplicaID
-  let entry: Entry?
+  package let sender: ReplicaID
+  package let entry: Entry?
+
+  package init(sender: ReplicaID, entry: Entry?) {
+    self.sender = sender
+    self.entry = entry
+  }
 }
 
 extension LogReport {
   /// Reads a VIEW-CHANGE, DO-VIEW-CHANGE or PROMISE; the result is nil for any other message.
-  init?(in message: Message, at n: SequenceNumber) {
+  package init?(in message: Message, at n: SequenceNumber) {
     switch message {
     case .viewChange(let viewChange):
       sender = viewChange.replica

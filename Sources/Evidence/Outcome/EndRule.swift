@@ -1,7 +1,40 @@
 package import PBFT
 package import Simulation
 
-/// The tests that end both a run and its replays.
+/// Decides when a run is over, for an outcome, its replays and a comparison of settings alike.
+struct EndRule: Sendable {
+  enum End: Equatable {
+    /// The requests have their results, and the replicas have nothing left to do.
+    case atRest
+    /// The requests have their results, and whatever is left to do makes no progress.
+    case answered
+    /// A request has made no progress for this long; nil if no event is left.
+    case stalled(for: Duration?)
+  }
+
+  /// No run counts as stalled before this time.
+  var earliestEnd: Instant
+  /// How long a run may go on without progress once every request has its result; nil for `stallTime`.
+  var timeAfterResults: Duration?
+
+  /// Returns the time at which the run ends, unless it makes progress before.
+  func deadline(after progress: RunProgress, in world: World) -> Instant {
+    let shorterTime: Duration? = progress.requests.isComplete ? timeAfterResults : nil
+    let time: Duration = min(shorterTime ?? world.stallTime, world.stallTime)
+    return max(progress.lastAdvance.time + time, earliestEnd)
+  }
+
+  /// Returns nil if the run goes on.
+  func end(of progress: RunProgress, in world: World, isAnswered: Bool) -> End? {
+    if isAnswered, world.hasSettled(upTo: progress.lastSequence) { return .atRest }
+    guard let due = world.nextEvent?.due else { return isAnswered ? .answered : .stalled(for: nil) }
+    let deadline: Instant = deadline(after: progress, in: world)
+    guard due > deadline else { return nil }
+    return isAnswered
+      ? .answered : .stalled(for: deadline.duration(since: progress.lastAdvance.time))
+  }
+}
+
 extension World {
   /// Whether no client waits, no message is about to arrive, and no view change is under way.
   package var isAtRest: Bool {
@@ -31,7 +64,7 @@ extension World {
   }
 
   /// Returns whether the correct replicas have executed `sequence`, and have nothing left to do.
-  func hasSettled(upTo sequence: SequenceNumber) -> Bool {
+  fileprivate func hasSettled(upTo sequence: SequenceNumber) -> Bool {
     let isLoaded: Bool = loadInterval != nil
     guard replicas(behind: sequence).isEmpty, isLoaded || !hasImminentMessage else { return false }
     return isLoaded
