@@ -46,8 +46,7 @@ extension OutcomeCauses {
         }
       }
     }
-    guard isSettled, !result.hasViewChanged else { return }
-    addJoinThreshold(in: outcome.world)
+    if isSettled, !result.hasViewChanged { addJoinThreshold(in: outcome.world) }
     guard let rescue, rescue.kind == .timelyMessages else { return }
     if let relay = rescue.relay {
       add(.relay(relay)) { $0.node == relay.message.author && $0[.added] != nil }
@@ -80,20 +79,19 @@ extension OutcomeCauses {
     }
   }
 
-  /// Credits the other votes or replies, which have completed even the slowest request without a timer.
+  /// Credits the other votes or replies, which have completed the subject without a timer.
   private mutating func addQuorums(of outcome: Outcome) {
-    guard let last = outcome.report.requests.answered.last else { return }
+    guard let subject = outcome.subject, let answer = subject.answer else { return }
     func hinders(_ fault: RunFault, _ roles: [Message.Kind.Role]) -> Bool {
       fault.acts.contains { group in
         group.label != .repeated && group.label != .deliveredByHand
-          && group.firstStep < last.acceptance.step && group.lastStep > last.requestStep
+          && group.firstStep < answer.acceptance.step && group.lastStep > answer.requestStep
           && group.kinds.contains {
             $0 != .checkpoint && roles.contains($0.role(in: outcome.world.settings.protocol))
           }
       }
     }
-    let quorums: [QuorumOverlap.Quorum] =
-      outcome.progress.executed[last.name].map(outcome.votes.executions) ?? []
+    let quorums: [(members: [ReplicaID], holder: ReplicaID)] = outcome.quorums(usedBy: subject)
     func isCrashOfVoter(_ fault: RunFault) -> Bool {
       guard case .crash(let id) = fault.command, !quorums.isEmpty else { return false }
       return quorums.allSatisfy { $0.members.contains(id) }
@@ -103,19 +101,42 @@ extension OutcomeCauses {
     }
     add(.earlierVotes) { hinders($0, [.propose, .vote]) && isCrashOfVoter($0) && $0.isInForce }
     let affected: [RunFault] = faults[undefended].filter(removesVotes)
-    let quorum: QuorumOverlap.Quorum? = quorums.first { quorum in
-      quorum.step < last.acceptance.step
-        && affected.allSatisfy { $0.isOutside(quorum.members.map(Principal.replica)) }
+    let unaffected: (members: [ReplicaID], holder: ReplicaID)? = quorums.first { quorum in
+      affected.allSatisfy { $0.isOutside(quorum.members.map(Principal.replica)) }
     }
-    if !quorums.isEmpty {
+    if let quorum = unaffected ?? quorums.first {
       add(
-        .otherVotes(quorum: quorum.map { Array($0.members.prefix(outcome.world.cluster.quorum)) }),
+        .otherVotes(quorum.members, at: quorum.holder, avoidsFaults: unaffected != nil),
         against: removesVotes)
     }
-    add(.otherReplies(last.repliers)) {
+    add(.otherReplies(answer.repliers)) {
       hinders($0, [.answer])
-        && $0.isOutside(last.repliers.map(Principal.replica) + [.client(last.name.client)])
+        && $0.isOutside(answer.repliers.map(Principal.replica) + [.client(answer.name.client)])
     }
+  }
+}
+
+extension Outcome {
+  /// Returns the votes that have let a replica send one of the replies that a request's client accepts.
+  fileprivate func quorums(usedBy course: RequestCourse) -> [(members: [ReplicaID], holder: ReplicaID)] {
+    guard let answer = course.answer, let n = course.sequence else { return [] }
+    var executions: [(members: [ReplicaID], holder: ReplicaID)] = []
+    var certificates: [(members: [ReplicaID], holder: ReplicaID)] = []
+    for quorum in votes.quorums[n] ?? []
+    where quorum.step < answer.acceptance.step && quorum.digest == course.digest {
+      // Votes that arrive before the proposal can make a replica count more than it needs.
+      let members: [ReplicaID] = Array(quorum.members.prefix(world.cluster.quorum))
+      guard Set(members).count == world.cluster.quorum else { continue }
+      switch quorum.kind {
+      case .execution(_, let id) where answer.repliers.contains(id): executions.append((members, id))
+      // A tentative reply needs only a prepared certificate (§5.1).
+      case .certificate(_, let id)
+      where answer.repliers.contains(id) && world.settings.executesTentatively:
+        certificates.append((members, id))
+      default: break
+      }
+    }
+    return certificates + executions
   }
 }
 

@@ -1,54 +1,47 @@
 internal import PBFT
 internal import Simulation
 
+/// Chooses the two quorums that an outcome draws.
 extension OutcomeCauses {
-  /// Chooses the quorums behind the violation, or else those of a request that the faults have met.
-  mutating func chooseOverlap(of outcome: Outcome) {
-    let votes: VoteLog = outcome.votes
-    let world: World = outcome.world
-    if let violation = outcome.progress.violation {
-      return overlap = votes.overlaps(at: violation.sequence, in: world).first {
-        $0.isFailure || $0.subject == .conflictingProposals
+  static func overlap(behindViolationIn outcome: Outcome) -> QuorumOverlap? {
+    guard let n = outcome.progress.violation?.sequence else { return nil }
+    return outcome.votes.overlaps(at: n, in: outcome.world).first {
+      $0.isFailure || $0.subject == .conflictingProposals
+    }
+  }
+
+  /// Returns the subject's own quorums, if it has had a rival or has been through a view change.
+  func overlap(ofSubjectIn outcome: Outcome) -> QuorumOverlap? {
+    guard let subject = outcome.subject else { return nil }
+    let proposals: [RequestLog.Proposal] = outcome.report.requestLog.proposals[subject.name] ?? []
+    let own: [QuorumOverlap] = proposals.uniqued().flatMap { proposal in
+      outcome.votes.overlaps(at: proposal.sequence, in: outcome.world).filter {
+        $0.first.digest == proposal.digest || $0.second.digest == proposal.digest
       }
     }
-    let recent: [QuorumOverlap] = votes.votes.keys.sorted().suffix(100).flatMap {
-      votes.overlaps(at: $0, in: world)
-    }
-    .filter { $0.second.step > outcome.report.startStep && $0.first.digest != Batch.null.digest }
-    let mattering: [RunFault] = relevantFaults.filter(matters).map { faults[$0] }
+    let isAboutFate: Bool = summary.step.contains { if case .fate = $0 { true } else { false } }
+    let mattering: [RunFault] = faults[relevantFaults.filter(matters)]
     // A proposal with a wrong digest fails a check long before any quorum matters.
     let hasWrongDigest: Bool = faults.flatMap(\.receptions).contains {
       $0.label == .rejected(.digestMatches)
     }
-    let conflict: QuorumOverlap? = recent.first { pair in
-      let primary: Principal = .replica(
-        world.settings(of: pair.first.view).primary(of: pair.first.view))
+    let conflict: QuorumOverlap? = own.first { pair in
+      let view: View = pair.first.view
+      let primary: Principal = .replica(outcome.world.settings(of: view).primary(of: view))
       return pair.subject == .conflictingProposals && !hasWrongDigest
         && (mattering.isEmpty || mattering.contains { $0.node == primary })
     }
-    guard conflict == nil, outcome.ending == .settled else { return overlap = conflict }
-    let changes: [QuorumOverlap] = recent.filter {
-      $0.subject != .conflictingProposals && !outcome.progress.regularChanges.leadTo($0.second.view)
-    }
-    let firstAct: Int = max(
-      mattering.compactMap(\.firstActStep).min() ?? 0, outcome.report.startStep)
-    let unfinished: [QuorumOverlap] = changes.filter { pair in
-      votes.executions(at: pair.sequence).count { $0.step <= firstAct } < world.cluster.weakQuorum
-    }
-    let slowest: SequenceNumber? = rescue.flatMap { outcome.progress.executed[$0.answer.name] }
+    let changes: [QuorumOverlap] = own.filter { $0.subject != .conflictingProposals }
+    if isAboutFate { return changes.first ?? conflict }
+    guard conflict == nil, subject.answer != nil else { return conflict }
     // A false view-change message also puts a finished request at risk.
-    let isViewChangeAttacked: Bool = faults[relevantFaults].contains(where: \.falsifiesViewChange)
+    if faults[relevantFaults].contains(where: \.falsifiesViewChange) { return changes.first }
     // If delays end a view, the diagram shows why, and the quorums do not.
     let isAboutTiming: Bool =
       mattering.contains { $0[.delayed] != nil }
       && mattering.allSatisfy { $0[.delayed] != nil || $0.isCrash }
-    if isAboutTiming, !isViewChangeAttacked { return }
-    let ofSlowest = unfinished.first { $0.sequence == slowest }
-    // Under traffic, some other request is always unfinished, and the caption is not about it.
-    guard world.loadInterval == nil else { return overlap = ofSlowest }
-    overlap =
-      ofSlowest ?? unfinished.last
-      ?? (isViewChangeAttacked || rescue == nil ? changes.last : nil)
+    guard !isAboutTiming else { return nil }
+    return changes.first { pair in subject.awaitedViews.contains { $0.view == pair.second.view } }
   }
 }
 

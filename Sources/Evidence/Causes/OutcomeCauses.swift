@@ -10,8 +10,8 @@ package struct OutcomeCauses: Sendable {
     case repeatSkipped(RunFinding)
     /// Fewer than this many replicas asked for a new view (§4.5.2).
     case joinThreshold(Int)
-    /// The request needed none of the affected votes; the quorum is given if it has no affected replica.
-    case otherVotes(quorum: [ReplicaID]?)
+    /// The votes with which a replica has served the subject, and whether none of them is affected.
+    case otherVotes([ReplicaID], at: ReplicaID, avoidsFaults: Bool)
     /// Every quorum has a vote that the replica had sent before it crashed.
     case earlierVotes
     case otherReplies([ReplicaID])
@@ -35,14 +35,14 @@ package struct OutcomeCauses: Sendable {
   package let relevantFaults: [FaultID]
   /// The faults that were over before the question, and have led to the view in which it begins.
   package let earlierFaults: [FaultID]
-  /// What ended the wait of the slowest request.
+  /// What ended the wait of the subject.
   package let rescue: Rescue?
   package internal(set) var defences: [(faults: [FaultID], defence: Defence)] = []
   /// What the last view changes have done with the requests in the logs.
   package let fates: [RequestFates]
   /// Whether the user has made a whole quorum time out, so that the view change needs no reason.
   package let isViewChangeByHand: Bool
-  package private(set) var mechanism: Mechanism = Mechanism(entries: [])
+  @CopyOnWrite package private(set) var summary: OutcomeSummary
   /// The answers behind a result that violates an invariant, if they were out of date.
   package private(set) var staleReads: [StaleRead] = []
   /// The view in which a sequence number was executed, if it violates a lemma only in a later one.
@@ -51,7 +51,8 @@ package struct OutcomeCauses: Sendable {
   package private(set) var catchUps: [TraceEvent] = []
   /// The faults that the result does not need, but that the remedy has to end.
   package private(set) var repairedByRemedy: [FaultID] = []
-  package internal(set) var overlap: QuorumOverlap?
+  package private(set) var overlap: QuorumOverlap?
+  private let longestNormalLatency: Duration
 
   init(
     of outcome: Outcome, in history: History, _ reading: TraceReading,
@@ -61,6 +62,7 @@ package struct OutcomeCauses: Sendable {
     self.faults = faults
     result = RunResult(outcome)
     self.attribution = attribution
+    longestNormalLatency = outcome.world.configuration.longestNormalLatency
     relevantFaults = faults.ids.filter {
       faults[$0].lasts(beyond: outcome.report.startStep) || attribution?.effect(of: $0) != .nothing
     }
@@ -80,12 +82,13 @@ package struct OutcomeCauses: Sendable {
       outcome.ending == .settled && !outcome.progress.viewStartsAfterFailure.isEmpty
       && forcedCount >= outcome.world.cluster.quorum
     let requests: RequestTimes = outcome.report.requests
-    rescue = requests.slowest.flatMap {
-      outcome.ending == .settled
+    rescue = outcome.subject?.answer.flatMap {
+      outcome.progress.violation == outcome.earlierViolation
         ? reading.links.rescue(
           of: $0, delayedMessageIDs: reading.faultLog.delayedMessageIDs,
           margin: outcome.world.configuration.mostLatency.doubled(1)) : nil
     }
+    summary = OutcomeSummary(outcome)
     switch outcome.ending {
     case .violated(let violation):
       staleReads =
@@ -103,13 +106,14 @@ package struct OutcomeCauses: Sendable {
     }
     // The protocol's safeguards explain nothing once it has failed.
     if outcome.progress.violation == nil { addDefences(of: outcome, reading) }
-    chooseOverlap(of: outcome)
+    overlap = Self.overlap(behindViolationIn: outcome)
     repairedByRemedy = (outcome.ending == .settled ? [] : outcome.remedy?.commands ?? []).flatMap {
       command -> [FaultID] in
       let ended: [FaultID] = faults.ids.filter { faults[$0].isEnded(by: command) }
       return ended.contains(where: matters) ? [] : ended
     }
-    mechanism = MechanismBuilder(outcome, self, reading, in: history).build()
+    summary = SummaryBuilder(outcome, self, reading, in: history).build()
+    if outcome.progress.violation == nil { overlap = overlap(ofSubjectIn: outcome) }
   }
 
   /// Adds what only the whole run shows about its faults.
@@ -137,15 +141,9 @@ package struct OutcomeCauses: Sendable {
         faults[id].node == .replica(outcome.world.settings.primary(of: next))
     }
     for id in setUp(among: faults, of: outcome.question) { faults[id].isSetUp = true }
-    // In logs that were set up by hand, the moment of a crash means nothing. Nor does it for a
-    // request that was sent long after the crash.
-    let isSetUpByHand: Bool = faults.contains { $0.command == .endView }
-    guard let request = outcome.explainedRequest, !isSetUpByHand, !outcome.followsLaterRequests
-    else { return faults }
-    for id in faults.ids {
-      faults[id].crashPoint = reading.timeline.crashPoint(
-        of: faults[id], for: request, in: outcome.world.settings.protocol)
-    }
+    // In logs that were set up by hand, the moment of a crash means nothing.
+    guard !faults.contains(where: { $0.command == .endView }) else { return faults }
+    for id in faults.ids { faults[id].crashPoint = reading.timeline.crashPoint(of: faults[id]) }
     return faults
   }
 
@@ -170,18 +168,13 @@ package struct OutcomeCauses: Sendable {
 
   package var actingFaults: [FaultID] { relevantFaults.filter { faults[$0].hasActed } }
 
-  /// Whether the results come later than without faults.
-  package var isDelayed: Bool {
-    attribution.map { result.isSlower(than: $0.withoutFaults) } ?? false
+  /// Returns whether a result comes later than without faults.
+  func isDelayed(_ answer: RequestTimes.Answer) -> Bool {
+    attribution?.withoutFaults.isFaster(than: answer) ?? (answer.cost.latency > longestNormalLatency)
   }
 
   package func defence(against fault: FaultID) -> Defence? {
     defences.first { $0.faults.contains(fault) }?.defence
-  }
-
-  /// What the slowest request costs in the same run without faults.
-  package var costWithoutFaults: RequestTimes.Cost? {
-    attribution?.withoutFaults.cost(ofSlowestIn: result)
   }
 
   /// Returns whether leaving a fault out changes the result, or whether that is unknown.

@@ -26,7 +26,15 @@ package struct RunFault: Sendable {
   package enum CrashPoint: Hashable, Sendable {
     /// The digest is nil if the request is never proposed.
     case beforeProposing(Digest?)
-    case afterSending(Message.Kind)
+    case afterSending(Sending)
+  }
+
+  /// The last thing that a replica has sent for the outcome's request, or for a view change.
+  package struct Sending: Hashable, Sendable {
+    package let kind: Message.Kind
+    /// Nil for a message of a view change.
+    package let digest: Digest?
+    package let isMulticast: Bool
   }
 
   /// For the commands that `end-view` stands for, this is `end-view`.

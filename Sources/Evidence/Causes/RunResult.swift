@@ -85,15 +85,21 @@ package struct RunResult: Sendable {
 
   private func tolerance(for microseconds: Int) -> Int { 2 * latencySpread + microseconds / 25 }
 
-  /// Returns what the slowest request of another run costs in this one.
-  package func cost(ofSlowestIn other: RunResult) -> RequestTimes.Cost? {
-    other.slowestName.flatMap { costs[$0] } ?? slowest
+  /// Returns what a request costs in this run; under load, what the slowest does.
+  package func cost(of name: RequestName?) -> RequestTimes.Cost? {
+    name.flatMap { costs[$0] } ?? slowest
+  }
+
+  /// Returns whether a request of another run has waited longer than latencies and timer jitter explain.
+  func isFaster(than answer: RequestTimes.Answer) -> Bool {
+    guard let own = cost(of: answer.name)?.latency.microseconds else { return false }
+    return answer.cost.latency.microseconds - own > tolerance(for: own)
   }
 
   /// Returns whether the requests wait longer than other latencies and timer jitter would explain.
   package func isSlower(than other: RunResult) -> Bool {
     guard let own = slowest?.latency.microseconds,
-      let others = other.cost(ofSlowestIn: self)?.latency.microseconds
+      let others = other.cost(of: slowestName)?.latency.microseconds
     else { return false }
     let tolerance: Int = tolerance(for: min(own, others))
     if abs(own - others) > tolerance { return own > others }

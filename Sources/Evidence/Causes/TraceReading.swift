@@ -5,7 +5,7 @@ internal import Simulation
 struct TraceReading: Sendable {
   private(set) var faultLog: FaultLog
   private(set) var links: CausalLinks = CausalLinks()
-  private(set) var timeline: RunTimeline = RunTimeline()
+  private(set) var timeline: RunTimeline
   private(set) var replies: ReplyLog = ReplyLog()
   /// The events in which replicas reach the outcome's last sequence number.
   private(set) var finalExecutions: [TraceEvent] = []
@@ -18,6 +18,7 @@ struct TraceReading: Sendable {
   init(of outcome: Outcome, in history: History) {
     steps = outcome.report.startStep...outcome.world.step
     lastSequence = outcome.progress.lastSequence
+    timeline = RunTimeline(about: outcome.subject)
     let firstFault: Int? = history.recordedCommands(upTo: steps.lowerBound).first {
       !$0.command.isWorkload
     }?.step

@@ -17,14 +17,14 @@ package struct Outcome: Sendable {
   /// The simulation at the end.
   @CopyOnWrite package private(set) var world: World
   package let report: RunReport
+  /// The request that the words and the picture are about; nil if there is none.
+  @CopyOnWrite package private(set) var subject: RequestCourse?
   let votes: VoteLog
   /// The step from which the run was left to itself.
   let questionEnd: Int
   let question: AskedQuestion?
   /// No fault comes before this step, so replays can start from it.
   let firstReplayedStep: Int
-  /// Whether the traffic was followed beyond the current requests, because later ones fare differently.
-  package let followsLaterRequests: Bool
   /// Nil unless the run settles under load.
   let laterTraffic: LaterTraffic?
   /// The first few waits that remain.
@@ -35,15 +35,6 @@ package struct Outcome: Sendable {
   @CopyOnWrite package internal(set) var comparison: SettingComparison?
 
   package var progress: RunProgress { report.progress }
-
-  /// The request that an explanation follows: the first that is left waiting, or else the slowest.
-  package var explainedRequest: RequestName? {
-    report.requests.waiting.first ?? report.requests.slowest?.name
-  }
-
-  package var sendStepOfExplainedRequest: Int? {
-    explainedRequest.flatMap(report.requests.sendStep)
-  }
 
   /// A violation from before the question, which the run has gone on from.
   package var earlierViolation: Violation? {
@@ -66,7 +57,9 @@ package struct Outcome: Sendable {
 
   /// The results that the first few clients lack, or else what a lagging replica lacks.
   var openGoals: [WaitGoal] {
-    let results: [WaitGoal] = progress.requests.waiting.prefix(3).map(WaitGoal.result)
+    let waiting: [RequestName] = progress.requests.waiting
+    let subjectFirst: [RequestName] = (waiting.filter { $0 == subject?.name } + waiting).uniqued()
+    let results: [WaitGoal] = subjectFirst.prefix(3).map(WaitGoal.result)
     guard results.isEmpty else { return results }
     return laggingReplicas.prefix(1).map {
       .phase(.executed, world.lastExecuted(of: $0).next, at: $0)

@@ -274,10 +274,10 @@ package struct OutcomeTrial: Sendable {
 
   private mutating func conclude(_ ending: Outcome.Ending, mayNeedRemedy: Bool) {
     var outcome: Outcome = Outcome(
-      ending: ending, world: world, report: report, votes: votes,
+      ending: ending, world: world, report: report,
+      subject: report.subject(of: question, isUnderTraffic: world.loadInterval != nil), votes: votes,
       questionEnd: min(max(history.step, lastCommandStep), world.step), question: question,
-      firstReplayedStep: start.step, followsLaterRequests: stepOfLaterChange != nil,
-      laterTraffic: laterTraffic)
+      firstReplayedStep: start.step, laterTraffic: laterTraffic)
     if let defaults, world.violations.isEmpty, world.loadInterval == nil {
       outcome.comparison = SettingComparison(
         commands, from: start, defaults: defaults, earliestEnd: world.now)

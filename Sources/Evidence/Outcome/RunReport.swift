@@ -7,6 +7,7 @@ package struct RunReport: Sendable {
   package let startStep: Int
   package let startTime: Instant
   package private(set) var progress: RunProgress
+  private(set) var requestLog: RequestLog = RequestLog()
   /// The findings in the order of their first occurrence.
   package private(set) var findings: [RunFinding] = []
   /// The view-change timeouts with which correct replicas have started their timers.
@@ -45,6 +46,7 @@ package struct RunReport: Sendable {
   /// Adds the events of the step that led to `world`.
   mutating func add(_ events: [TraceEvent], in world: World) {
     progress.add(events, in: world)
+    requestLog.add(events, progress.requests)
     for event in events {
       if event.ownViewEntry != nil { newViewSteps.append(event.step) }
       switch event.kind {

@@ -41,10 +41,25 @@ private final class OverlapFinder {
       switch quorum.kind {
       case .certificate(_, let id) where !byzantine.contains(id): certificates.append((id, quorum))
       case .execution(_, let id) where !byzantine.contains(id) && world.lastExecuted(of: id) >= n:
-        executions.append((id, quorum))
+        executions.append((id, withoutCommitPhase(quorum) ?? quorum))
       default: break
       }
     }
+  }
+
+  /// Without the rule `committed`, no COMMIT lets a replica execute, so what counts is who had prepared.
+  private func withoutCommitPhase(_ execution: Quorum) -> Quorum? {
+    guard disabledRules.contains(.committed), execution.members.count < world.cluster.quorum else {
+      return nil
+    }
+    let prepared: [VoteLog.Vote] = votes.filter {
+      $0.kind == .prepared && $0.view == execution.view && $0.digest == execution.digest
+        && $0.step <= execution.step
+    }
+    return Quorum(
+      kind: execution.kind, view: execution.view, step: execution.step,
+      members: prepared.map(\.replica), mismatchedDigest: execution.mismatchedDigest,
+      lacksCommits: true)
   }
 
   /// A conflict within one view comes first, because it is the root of any later one.

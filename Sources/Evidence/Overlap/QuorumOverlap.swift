@@ -38,6 +38,8 @@ package struct QuorumOverlap: Hashable, Sendable {
     package var impersonated: [ReplicaID] = []
     /// The true digest of what was executed, if the votes named another.
     var mismatchedDigest: Digest?
+    /// Whether the replica executed without waiting for COMMITs; the members are then those that had prepared.
+    package var lacksCommits: Bool = false
 
     package var digest: Digest? {
       switch kind {

@@ -12,6 +12,8 @@ extension FaultFormatter {
     func forms(_ singular: String, _ plural: String, _ rest: String) -> (String, String?) {
       (singular + rest, plural + rest)
     }
+    let start: Instant = fault.commandEvents.first?.time ?? .start
+    let outage: String = (start > .start ? " from \(formatter.secondsText(start))" : "") + period
     switch fault.command {
     case _ where fault.onlyCountsAsFaulty: return forms("counts", "count", " as faulty")
     case .crash where fault.repair == nil:
@@ -19,8 +21,14 @@ extension FaultFormatter {
       case .beforeProposing(let digest):
         return forms(
           "crashes", "crash", " before proposing \(digest.map(formatter.name) ?? "the request")")
-      case .afterSending(let kind):
-        return forms("crashes after sending its ", "crash after sending their ", kind.pluralName)
+      case .afterSending(let sending):
+        let messages: String = sending.isMulticast ? sending.kind.pluralName : sending.kind.rawValue
+        let request: String = sending.digest.map { " for " + formatter.name(of: $0) } ?? ""
+        return forms(
+          "crashes after sending its ", "crash after sending their ",
+          messages + (namesRequests ? request : ""))
+      case nil where start > .start:
+        return forms("crashes", "crash", " at \(formatter.secondsText(start))")
       case nil: return forms("is", "are", " down")
       }
     case .crash where fault.repair?.time == fault.commandEvents[0].time:
@@ -28,8 +36,8 @@ extension FaultFormatter {
         ? ("loses its disk", "lose their disks")
         : ("restarts from its disk", "restart from their disks")
     case .crash where fault.losesDisk:
-      return ("is down\(period) and loses its disk", "are down\(period) and lose their disks")
-    case .crash: return forms("is", "are", " down" + period)
+      return ("is down\(outage) and loses its disk", "are down\(outage) and lose their disks")
+    case .crash: return forms("is", "are", " down" + outage)
     case .corruptState: return ("has a corrupted state", "have corrupted states")
     case .fire(_, .viewChange): return forms("is", "are", " made to time out")
     case .fire(_, let name): return ("has its \(name.keyword) timer fired by hand", nil)

@@ -16,11 +16,14 @@ struct FaultFormatter {
   let formatter: EventFormatter
   /// Whether the faults explain a violation, to which an equivocator's withheld proposals add nothing.
   var isAboutSafety: Bool = false
+  /// Whether the run has several requests, so that a clause must say which it means.
+  var namesRequests: Bool = false
 
-  /// Joins the first few clauses into a sentence, without its capital and full stop.
-  func sentence(_ faults: [RunFault]) -> String {
+  /// Joins at most this many clauses into a sentence, without its capital and full stop.
+  func sentence(_ faults: [RunFault], maxCount: Int) -> String {
     let all: [String] = clauses(faults)
-    let shown: [String] = all.count > 3 ? all.prefix(2) + ["further faults contribute"] : all
+    let shown: [String] =
+      all.count > maxCount ? all.prefix(max(maxCount - 1, 1)) + ["other faults act too"] : all
     guard let last = shown.last, shown.count > 1 else { return shown.joined() }
     return shown.dropLast().joined(separator: ", ") + ", and " + last
   }

@@ -40,9 +40,12 @@ extension OutcomeFormatter {
     case .joinThreshold(let count):
       "the others join only after \(count) replicas have asked"
         + (count == world.cluster.weakQuorum ? " (f + 1)" : "")
-    case .otherVotes(let quorum?):
-      "\(quorum.map(Principal.replica).with("are")) a quorum of \(quorum.count)"
-    case .otherVotes: "the other votes make a quorum of \(world.settings.voteThresholds.quorum)"
+    case .otherVotes(let quorum, _, avoidsFaults: true) where quorum.count <= 5:
+      "\(quorum.allNames) are a quorum of \(quorum.count)"
+    case .otherVotes(let quorum, _, avoidsFaults: true):
+      "\(quorum.count) other replicas are a quorum"
+    case .otherVotes(let quorum, let id, _):
+      "\(id) still gets a quorum, with the votes of \(quorum.count <= 5 ? quorum.allNames : quorum.names)"
     case .earlierVotes: "the votes already sent still count"
     case .oneOperation(let operation): "only one of them is executed (\(operation))"
     case .relay(let copy): "\(copy.from) forwards the request to \(copy.to)"
@@ -115,7 +118,7 @@ extension OutcomeFormatter {
         return "\(node) asks for missing messages"
       }
       if copy.message.kind == .request {
-        return "\(copy.from) relays the request to \(copy.to) again"
+        return "\(copy.from) relays \(copy.message.author)'s request to \(copy.to)"
       }
       let wasAskedFor: Bool = rescue.deliveries.first?.event != copy.event
       if wasAskedFor, rescue.event.kind.participant == copy.to {

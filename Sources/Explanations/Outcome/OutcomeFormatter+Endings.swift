@@ -16,7 +16,6 @@ extension OutcomeFormatter {
         "the request had been executed in \(formatter.label(view)), and only its repeat violates the invariant"
       )
     }
-    if case .repairsAfterFork? = causes?.mechanism.entries.first?.fact { clauses.append(result) }
     switch outcome.ending {
     case .stalled(let duration?):
       clauses.append("no request advances for \(duration.microseconds / 1_000_000) s")

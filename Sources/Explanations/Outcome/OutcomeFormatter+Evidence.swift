@@ -20,7 +20,7 @@ extension OutcomeFormatter {
       (causes.attribution?.named.faults ?? []) + causes.relevantFaults.filter(causes.matters)
       + causes.relevantFaults
     let further: [[String]] = [
-      mechanism.omitted, detailsOfEnding, forgeries, replays?.remarks ?? [], limit(causes),
+      furtherClauses, detailsOfEnding, computingRemark, forgeries, replays?.remarks ?? [], limit(causes),
     ]
     let sections: [[Section]] = [
       section("Also:", further.flatMap(\.self)),
@@ -87,11 +87,12 @@ extension OutcomeFormatter {
   }
 
   private var messageCounts: [String] {
-    guard let count = report.requests.slowest?.cost.messageCount else { return [] }
-    let normal: Int? =
-      causes.flatMap { $0.faults.isEmpty ? nil : $0.costWithoutFaults?.messageCount }
+    guard let answer = outcome.subject?.answer else { return [] }
+    let count: Int = answer.cost.messageCount
+    let withoutFaults: RunResult? = causes?.faults.isEmpty == false ? causes?.attribution?.withoutFaults : nil
+    let normal: Int? = withoutFaults?.cost(of: answer.name)?.messageCount
     return [
-      "\(count) messages are sent while the \(report.requests.answered.count > 1 ? "slowest " : "")request waits"
+      "\(count) messages are sent while the request waits"
         + (normal.map { ", and \($0 == count ? "as many" : "\($0)") without faults" } ?? "")
     ]
   }

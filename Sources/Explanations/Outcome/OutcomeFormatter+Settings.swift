@@ -7,14 +7,16 @@ internal import Simulation
 extension OutcomeFormatter {
   private typealias Run = SettingComparison.Run
 
-  func clauses(_ comparison: SettingComparison) -> [String] {
+  /// A reader would expect signatures and larger clusters to cost time.
+  var computingRemark: [String] {
+    guard let comparison = outcome.comparison else { return [] }
     let own: World = comparison.actual.world
     let usual: World = comparison.withDefaults.world
     let changesComputing: Bool =
       own.configuration.settings.cluster != usual.configuration.settings.cluster
       || own.configuration.scheme != usual.configuration.scheme
       || changesAuthentication(own, usual)
-    return [clause(comparison)] + (changesComputing ? ["computing takes no simulated time"] : [])
+    return changesComputing ? ["computing takes no simulated time"] : []
   }
 
   private func changesAuthentication(_ own: World, _ usual: World) -> Bool {
@@ -22,7 +24,7 @@ extension OutcomeFormatter {
       || own.settings.requestsUseMACs != usual.settings.requestsUseMACs
   }
 
-  private func clause(_ comparison: SettingComparison) -> String {
+  func clause(_ comparison: SettingComparison) -> String {
     let own: Configuration = comparison.actual.world.configuration
     let defaults: Configuration = comparison.withDefaults.world.configuration
     let settings: [Setting] = own.changedSettings.filter { !defaults.changedSettings.contains($0) }

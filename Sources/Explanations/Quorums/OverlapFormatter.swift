@@ -35,6 +35,8 @@ package struct OverlapFormatter {
     case .votes: "votes for \(name) in \(view)"
     case .prepared: "prepared \(name) in \(view)"
     case .certificate(_, let id): "votes that let \(id) prepare \(name) in \(view)"
+    case .execution(_, let id) where quorum.lacksCommits:
+      "had prepared \(name) when \(id) executed it"
     case .execution(_, let id) where formatter.protocol.hasCertificates:
       "COMMITs that let \(id) execute \(name)"
     case .execution(_, let id): "votes for \(name), which \(id) executed"

@@ -45,9 +45,13 @@ struct FateFormatter {
 
   /// Returns the fate and its reason for a caption.
   func clause(_ fate: RequestFate) -> String {
-    let isAlone: Bool = all.fates.count { !$0.isRoutine } <= 1
-    return
-      "\(decision(fate, namesSuccessor: true)): \(reason(fate))\(isAlone || fate.survives ? deduction(fate) : "")"
+    // Only a fault beyond the protocol's limits can take the place of a request that has committed.
+    let isForgotten: Bool = !fate.survives && fate.wasCommitted
+    let decision: String =
+      isForgotten
+      ? "\(formatter.label(all.view)) forgets \(formatter.name(of: fate.digest))"
+      : decision(fate, namesSuccessor: true)
+    return "\(decision): \(reason(fate))\(deduction(fate))"
   }
 
   /// Returns a clause such as "B loses seq 2".

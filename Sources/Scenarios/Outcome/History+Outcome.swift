@@ -42,14 +42,14 @@ package struct ReachedOutcome: Sendable {
   let history: History
 
   /// What the screen says before it has found the causes.
-  package var verdict: String { OutcomeFormatter(outcome).paragraphs.joined(separator: " ") }
+  package var verdict: String { OutcomeFormatter(outcome).sentences.joined(separator: " ") }
 
   /// Searches for the causes, and returns the whole caption.
   package func caption() -> String {
     var search: CauseSearch = CauseSearch(for: outcome, in: history)
     while true {
       guard let causes = search.advance(steps: 10_000) else { continue }
-      return OutcomeFormatter(outcome, causes).paragraphs.joined(separator: " ")
+      return OutcomeFormatter(outcome, causes).sentences.joined(separator: " ")
     }
   }
 }

@@ -72,7 +72,7 @@ final class Scene: SharedState {
   /// The request that every tab and text is about.
   private(set) lazy var focus: RequestFocus = messageLog.focus(
     in: world, chosen: chosenSequence,
-    explained: openOutcome?.shown.outcome.explainedRequest ?? pointedRequest)
+    explained: openOutcome?.shown.outcome.subject?.name ?? pointedRequest)
   /// The text below the picture during a run, unless a round's sentence stands there.
   private(set) lazy var runStatus: RunStatusFormatter? = currentRunStatus
 

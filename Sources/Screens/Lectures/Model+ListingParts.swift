@@ -58,7 +58,7 @@ extension Model {
     guard !parts.isFull else {
       return appendNotice("the list of parts is full, so this question is not in it")
     }
-    let verdict: String = shownOutcome.paragraphs.joined(separator: " ")
+    let verdict: String = shownOutcome.sentences.joined(separator: " ")
     list(question, in: history, answerSteps: shownOutcome.steps, verdict: verdict)
   }
 

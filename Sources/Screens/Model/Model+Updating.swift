@@ -86,7 +86,7 @@ extension Model {
     advanceTourIfStepDone()
     refreshLesson()
     refreshPresentation()
-    historyCache.messages.keptStep = openOutcome?.shown.outcome.sendStepOfExplainedRequest
+    historyCache.messages.keptStep = openOutcome?.shown.outcome.subject?.sendStep
     historyCache.messages.update(from: history)
     refreshBookmark()
     refreshHeadline()

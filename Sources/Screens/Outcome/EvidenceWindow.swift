@@ -25,7 +25,7 @@ struct EvidenceWindow: ScrollingWindow {
     let body: BodyLayout = BodyLayout(scene)
     var sections: [[[Span]]] = []
     if shown.evidence.isEmpty || !OutcomeCaption(scene: scene, outcome: shown).fits(body.panel) {
-      sections.append(shown.paragraphsWithTask.flatMap { wrapped($0) })
+      sections.append(shown.sentencesWithTask.flatMap { wrapped($0) })
     }
     let fitsWholeQuorums: Bool = OutcomeQuorums(scene, in: body.tabContent)?.hasConclusion ?? false
     if let overlap = shown.overlap, !fitsWholeQuorums {

@@ -10,11 +10,11 @@ struct OutcomeCaption: Drawing {
 
   private static let indent: Int = 2
 
-  private var verdict: String { outcome.paragraphsWithTask[0].escapingControlCharacters }
+  private var verdict: String { outcome.sentencesWithTask[0].escapingControlCharacters }
 
   private var reason: [Span] {
     if outcome.isSearching { return [Span("Looking for the reason; Esc stops.", .muted)] }
-    let text: String = outcome.paragraphsWithTask.dropFirst().joined(separator: " ")
+    let text: String = outcome.sentencesWithTask.dropFirst().joined(separator: " ")
     return text.isEmpty ? [] : [Span(text.escapingControlCharacters)]
   }
 
@@ -47,21 +47,17 @@ struct OutcomeCaption: Drawing {
     return together.count <= region.rows ? together : nil
   }
 
-  /// Returns the verdict, the clauses of the reason that fit, and the key for the rest.
+  /// Returns the whole sentences that fit, and the key for the rest.
   private func shortenedLines(in region: Region, isBold: Bool) -> [[Span]] {
     let width: Int = Self.textWidth(region.columns)
     let verdict: [Span] = verdictSpans(isBold: isBold)
-    let hint: [Span] =
-      [Span(" \(text(glyphs.ellipsis)) ", .muted)] + scene.keyHints([(.explainProgress, "more")])
-    let words: [Substring] = reason.text.split(separator: " ")
-    let clauseEnds: [Int] = words.indices.filter {
-      [".", ";", ","].contains(words[$0].suffix(1))
-    }
-    // No more words than cells can fit, which bounds the work for a very long text.
-    for end in clauseEnds.reversed() where end < width * region.rows / 2 {
-      let start: Span = Span(" " + words[...end].joined(separator: " "))
-      let lines: [[Span]] = (verdict + [start] + hint).wrapped(width: width)
+    let hint: [Span] = [" "] + scene.keyHints([(.explainProgress, "more")])
+    var sentences: ArraySlice<String> = outcome.sentencesWithTask.dropFirst().dropLast()
+    while !sentences.isEmpty {
+      let reason: Span = Span(" " + sentences.joined(separator: " ").escapingControlCharacters)
+      let lines: [[Span]] = (verdict + [reason] + hint).wrapped(width: width)
       if lines.count <= region.rows { return lines }
+      sentences = sentences.dropLast()
     }
     return scene.wrap(verdict + hint, Size(columns: width, rows: region.rows))
   }

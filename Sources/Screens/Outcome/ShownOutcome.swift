@@ -17,7 +17,7 @@ struct ShownOutcome: Sendable {
   var isDismissed: Bool = false
   /// Whether the open exercise is solved, which is said before the outcome.
   var taskVerdict: String?
-  private(set) var paragraphs: [String]
+  private(set) var sentences: [String]
   private(set) var turningPoints: [OutcomeFormatter.TurningPoint]
   private(set) var evidence: [OutcomeFormatter.Section] = []
   private(set) var overlap: QuorumOverlap?
@@ -28,17 +28,17 @@ struct ShownOutcome: Sendable {
     self.questionStep = questionStep
     steps = min(startStep, history.step)...history.step
     branchID = history.branches[history.branch].id
-    paragraphs = words.paragraphs
+    sentences = words.sentences
     turningPoints = words.turningPoints
   }
 
-  var paragraphsWithTask: [String] { [taskVerdict].compactMap(\.self) + paragraphs }
+  var sentencesWithTask: [String] { [taskVerdict].compactMap(\.self) + sentences }
 
   var remedy: [Command] { outcome.remedy?.commands ?? [] }
 
   /// The sequence number that the Why window is about, if nothing is left waiting.
   var explainedSequence: SequenceNumber? {
-    let last: SequenceNumber = outcome.progress.lastSequence
+    let last: SequenceNumber = outcome.subject?.sequence ?? outcome.progress.lastSequence
     return outcome.waits.isEmpty && last > .zero ? overlap?.sequence ?? last : nil
   }
 
@@ -48,7 +48,7 @@ struct ShownOutcome: Sendable {
 
   mutating func add(_ causes: OutcomeCauses) {
     let words: OutcomeFormatter = OutcomeFormatter(outcome, causes)
-    paragraphs = words.paragraphs
+    sentences = words.sentences
     turningPoints = words.turningPoints
     evidence = words.evidence
     overlap = causes.overlap
@@ -63,7 +63,7 @@ struct ShownOutcome: Sendable {
 
   /// Returns the result, the reason and the quorums in words.
   func resultLines(_ formatter: EventFormatter) -> [String] {
-    [taskVerdict].compactMap(\.self) + ["Outcome: " + paragraphs.joined(separator: " ")]
+    [taskVerdict].compactMap(\.self) + ["Outcome: " + sentences.joined(separator: " ")]
       + [overlap].compactMap { $0.map { OverlapFormatter($0, formatter).paragraph } }
   }
 }

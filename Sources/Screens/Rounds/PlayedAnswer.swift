@@ -38,7 +38,7 @@ struct PlayedAnswer: Sendable {
     stops =
       [ShownRound(step: start, sentences: question, newView: lastByHand?.newView)]
       + ShownRound.series(rounds, in: history)
-      + [model.shownRound ?? ShownRound(step: history.step, sentences: [outcome.paragraphs[0]])]
+      + [model.shownRound ?? ShownRound(step: history.step, sentences: [outcome.sentences[0]])]
     self.title = title
     (self.outcome, branchID) = (outcome, history.branches[history.branch].id)
   }

@@ -40,7 +40,7 @@ extension Model {
       return AnswerStopSummary(
         title: title, lessonStop: answer.lessonStop, place: (index, answer.stops.count),
         moment: Moment(branch: history.branch, step: stop.step),
-        text: isLast ? answer.outcome.paragraphs.joined(separator: " ") : stop.sentences[0],
+        text: isLast ? answer.outcome.sentences.joined(separator: " ") : stop.sentences[0],
         panel: isLast ? quorums : viewChangeSummary(at: stop), round: stop)
     }
   }

@@ -42,10 +42,6 @@ package struct RequestTimes: Sendable {
     followed?.contains(name) ?? !sentAfterPeriod.contains(name)
   }
 
-  package func sendStep(of name: RequestName) -> Int? {
-    starts[name]?.step ?? answered.first { $0.name == name }?.requestStep
-  }
-
   /// Also measures the requests that are already waiting, and counts their messages from now on.
   package mutating func includeOpenRequests(of world: World) {
     for request in world.runRecord.openRequests {

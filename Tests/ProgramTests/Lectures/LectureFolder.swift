@@ -90,7 +90,7 @@ extension HeadlessProgram {
     ]
   }
 
-  var caption: String? { model.openOutcome?.shown.paragraphs.joined(separator: " ") }
+  var caption: String? { model.openOutcome?.shown.sentences.joined(separator: " ") }
 
   /// Presses Space until no stop is left, and calls `body` after each press.
   mutating func present(_ body: (HeadlessProgram) -> Void = { _ in }) {

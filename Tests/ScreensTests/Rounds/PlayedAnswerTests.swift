@@ -21,7 +21,7 @@ import Testing
       steps.append(driver.model.history.step)
     } while driver.model.tabTakesKeys && steps.count < 20
     #expect((4...14).contains(steps.count) && steps == steps.sorted())
-    driver.expectWholeOutcome(outcome.paragraphs + (outcome.overlap == nil ? [] : ["in both"]))
+    driver.expectWholeOutcome(outcome.sentences + (outcome.overlap == nil ? [] : ["in both"]))
     #expect(
       driver.lines(of: "logs").map { $0.prefix(3) } == ["log", "R0 ", "R1 ", "R2 ", "R3 "],
       "\(driver.text)")
@@ -66,7 +66,7 @@ import Testing
     var driver = try ScreenDriver("")
     let outcomes = try questions.map { keys in
       try driver.ask(keys)
-      return driver.model.shownOutcome?.paragraphs
+      return driver.model.shownOutcome?.sentences
     }
     let stepCount = driver.model.history.stepCount
     for (index, outcome) in outcomes.enumerated() {

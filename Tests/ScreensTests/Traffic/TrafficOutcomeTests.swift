@@ -14,7 +14,7 @@ import Testing
   }
 
   private func caption(_ driver: ScreenDriver) -> String {
-    driver.model.shownOutcome?.paragraphs.joined(separator: " ") ?? ""
+    driver.model.shownOutcome?.sentences.joined(separator: " ") ?? ""
   }
 
   @Test(arguments: [

@@ -43,7 +43,7 @@ import Testing
     }
     driver.type("O")
     let shown = try #require(driver.model.shownOutcome)
-    let caption = shown.paragraphs.joined(separator: " ")
+    let caption = shown.sentences.joined(separator: " ")
     let falseClaims = try HorizonJudge(after: driver.model.world).falseClaims(in: caption)
     #expect(falseClaims.isEmpty, "\(plan)\n\(caption)")
     let request = try #require(shown.outcome.explainedRequest)

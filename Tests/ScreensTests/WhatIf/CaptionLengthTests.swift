@@ -11,7 +11,7 @@ import Testing
     var lengths: [Int] = []
     var fittingCount = 0
     try ScreenDriver.forEachOutcomeOfMenu { name, driver in
-      let caption = try #require(driver.model.shownOutcome).paragraphs.joined(separator: " ")
+      let caption = try #require(driver.model.shownOutcome).sentences.joined(separator: " ")
       lengths.append(caption.split(separator: " ").count)
       if driver.outcomeWords == caption { fittingCount += 1 }
 

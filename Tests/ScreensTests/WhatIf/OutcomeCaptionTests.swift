@@ -20,15 +20,15 @@ import Testing
     }
     #expect(driver.lines(of: "outcome").count + driver.lines(of: "commentary").count <= 4, comment)
     let caption = driver.outcomeWords
-    #expect(caption.hasPrefix(String(shown.paragraphs[0].prefix(60))), comment)
-    guard caption != shown.paragraphs.joined(separator: " ") else { return }
+    #expect(caption.hasPrefix(String(shown.sentences[0].prefix(60))), comment)
+    guard caption != shown.sentences.joined(separator: " ") else { return }
     var opened = driver
     opened.type("y")
     let window = try #require(opened.model.window as? EvidenceWindow)
     let lines = window.lines(for: BodyLayout(opened.scene).tabArea, opened.scene)
     #expect(
       lines.map(\.text).joined(separator: " ").containsWords(
-        shown.paragraphs.joined(separator: " ")), comment)
+        shown.sentences.joined(separator: " ")), comment)
   }
 
   /// Checks that each replica has a row of its own in the logs, or is named in a folded one.

@@ -18,7 +18,7 @@ import Testing
       try clean.perform(command)
     }
     return (
-      OutcomeFormatter(outcome, causes).paragraphs.joined(separator: " "),
+      OutcomeFormatter(outcome, causes).sentences.joined(separator: " "),
       NumberJudge(
         facts: TraceNumbers(history, after: outcome.report.startStep), clean: TraceNumbers(clean))
     )

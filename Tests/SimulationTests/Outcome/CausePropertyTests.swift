@@ -24,7 +24,7 @@ import Testing
       func check(_ subject: String, _ holds: Bool) {
         counts[subject, default: 0] += 1
         if !holds {
-          fail("\(subject): \(run.lines.joined(separator: "; "))\n\(words.paragraphs)", seed)
+          fail("\(subject): \(run.lines.joined(separator: "; "))\n\(words.sentences)", seed)
         }
       }
       CauseJudge(
@@ -36,14 +36,14 @@ import Testing
         check("turning point", causes.faults[fault].commandEvents.allSatisfy(points.contains))
       }
       counts[
-        causes.attribution == nil || words.paragraphs.count < 2 ? "no reason" : "a reason",
+        causes.attribution == nil || words.sentences.count < 2 ? "no reason" : "a reason",
         default: 0] += 1
       if causes.attribution?.decisive.isConfirmed == false {
         counts["depends on timing", default: 0] += 1
       }
       if causes.result.ending == .undecided { counts["undecided", default: 0] += 1 }
       if let folder = Self.environment["PBFT_OUTCOME_FOLDER"] {
-        let lines = words.paragraphs.map { "# " + $0 } + run.lines + [""]
+        let lines = words.sentences.map { "# " + $0 } + run.lines + [""]
         try lines.joined(separator: "\n").write(
           toFile: "\(folder)/\(seed).pbft", atomically: false, encoding: .utf8)
       }
@@ -74,7 +74,7 @@ import Testing
     let words = OutcomeFormatter(outcome, causes)
     let details = words.evidence.flatMap(\.lines).joined(separator: " ")
     #expect(
-      words.paragraphs[1].contains("R0 crashes") && details.contains("reached their limit"),
+      words.sentences[1].contains("R0 crashes") && details.contains("reached their limit"),
       "\(details)")
     #expect(!details.contains("lengthens"), "\(details)")
     #expect(
@@ -88,7 +88,7 @@ import Testing
       var history = try FaultyRun(seed: seed, faultCount: 3).history
       let (outcome, causes) = try history.runToOutcome(inSlicesOf: size)
       let words = OutcomeFormatter(outcome, causes)
-      return words.paragraphs + words.evidence.flatMap(\.lines)
+      return words.sentences + words.evidence.flatMap(\.lines)
     }
     #expect(texts[0] == texts[1])
   }

@@ -177,7 +177,7 @@ struct OutcomeJudge {
 
   /// Checks what the sentences say has not happened.
   private func checkSentences() {
-    let sentences = OutcomeFormatter(outcome, causes).paragraphs
+    let sentences = OutcomeFormatter(outcome, causes).sentences
     let text = sentences.joined(separator: " ")
     check(
       "length",

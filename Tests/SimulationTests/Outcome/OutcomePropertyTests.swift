@@ -36,7 +36,7 @@ import Testing
         subject, holds in
         counts[subject, default: 0] += 1
         if !holds {
-          fail("\(subject): \(text)\n\(OutcomeFormatter(outcome, causes).paragraphs)", seed)
+          fail("\(subject): \(text)\n\(OutcomeFormatter(outcome, causes).sentences)", seed)
         }
       }
       try judge.checkAll()

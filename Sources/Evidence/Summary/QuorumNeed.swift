@@ -7,28 +7,13 @@ package struct QuorumNeed: Sendable {
     /// Every replica that still votes; the hindered ones are listed, unless all are.
     case all(hindered: [ReplicaID])
     case oneOf([ReplicaID])
-    /// One of these Byzantine replicas.
-    case faulty([ReplicaID])
-  }
+    }
 
   /// The replicas that cast no vote that counts.
   package let absent: [ReplicaID]
   package let areAbsentDown: Bool
   package let quorum: Int
   package let needed: Needed
-
-  /// Fails unless crashes leave a quorum only with the help of a Byzantine replica.
-  init?(ofByzantineVotesIn world: World) {
-    let running: [ReplicaID] = world.members.replicas.filter { !world.isCrashed($0) }
-    let byzantine: [ReplicaID] = running.filter(world.isFaulty)
-    absent = world.members.replicas.filter(world.isCrashed)
-    areAbsentDown = true
-    quorum = world.settings.voteThresholds.quorum
-    needed = .faulty(byzantine)
-    guard !absent.isEmpty, running.count >= quorum, running.count - byzantine.count < quorum else {
-      return nil
-    }
-  }
 
   /// Fails if a quorum can do without the votes that the faults hinder.
   init?(_ faults: [RunFault], in world: World) {

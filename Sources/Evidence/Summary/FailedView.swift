@@ -2,34 +2,27 @@ package import PBFT
 package import Simulation
 
 /// The timeouts that end a view, and what the first of them has waited for.
-package struct FailedView: Sendable {
+struct FailedView: Sendable {
   /// A client's resend that has started the timers.
-  package struct Resend: Sendable {
-    package let client: ClientID
+  struct Resend: Sendable {
+    let client: ClientID
     /// The time since it first sent the request.
-    package let wait: Duration
+    let wait: Duration
   }
 
-  /// Replicas whose timers expire at about the same time.
-  package struct Group: Sendable {
-    package let replicas: [ReplicaID]
-    /// The last of those expiries.
-    package let end: TraceEvent
-  }
-
-  package let view: View
-  package let timer: TimerRun
-  /// In the order of time; never empty.
-  package let groups: [Group]
-  /// Whether the first group consists of all the correct backups, and of more than one.
-  package let areAllBackups: Bool
-  /// The replicas that complete the next view's quorum without a timeout of their own (§4.5.2).
-  package internal(set) var joiners: [ReplicaID] = []
+  let view: View
+  /// The replicas whose timers expire before the next view starts.
+  let replicas: [ReplicaID]
+  /// Whether those are all the backups, and more than one.
+  let areAllBackups: Bool
+  /// The timeout of the first timer.
+  let timeout: Duration
+  let lastExpiry: Instant
   /// Set only if all the timers have started together.
-  package internal(set) var resend: Resend?
-  package internal(set) var obstacle: Obstacle?
-  /// A repair that removes the obstacle only after the first group has left the view.
-  package internal(set) var lateRepair: Command?
+  let resend: Resend?
+  /// The step before the first expiry, after which the obstacle is there.
+  let step: Int
+  let obstacle: Obstacle?
 }
 
 /// A delayed message that a view-change timer has not left enough time for.
@@ -42,62 +35,39 @@ package struct LateMessage: Hashable, Sendable {
   package let expiry: Instant
 }
 
-extension MechanismBuilder {
-  /// Returns the first few views that timers have ended within some steps.
-  func failedViews(in steps: ClosedRange<Int>) -> [FailedView] {
-    let timeouts: [(view: View, timer: TimerRun)] = timeline.timeouts.filter {
-      steps.contains($0.timer.end.step)
-    }
-    return timeouts.grouped(by: \.view).prefix(3).compactMap { group in
-      let next: QuorumOverlap.Quorum? = outcome.votes.viewStarts.first {
-        $0.quorum.view >= group[0].view
-      }?.quorum
-      // A timeout that comes after the next view has started, or that it has not heard of, decides nothing.
-      let timers: [TimerRun] = group.map(\.timer).filter { $0.end.step <= next?.step ?? .max }
-      let heard: [TimerRun] = timers.filter { next?.members.contains($0.replica) ?? true }
-      guard let first = (heard + timers).first else { return nil }
-      var failed: FailedView = failedView(endedBy: timers.filter { $0.end.step >= first.end.step })
-      if let next, next.view == group[0].view, timers.count < next.members.count,
-        world.supports(.certificates)
-      {
-        let timedOut: [Principal] = [true, false].flatMap {
-          outcome.report[.timeout(next.view, isForced: $0)]?.nodes ?? []
-        }
-        failed.joiners = next.members.filter {
-          !timedOut.contains(.replica($0)) && !world.isFaulty($0)
-        }
-      }
-      return failed
-    }
+extension SummaryBuilder {
+  /// Returns the views in which timers have expired within some steps.
+  func endedViews(in steps: ClosedRange<Int>) -> [View] {
+    timeline.timeouts.filter { steps.contains($0.end.step) }.map(\.view).uniqued().sorted()
   }
 
-  private func failedView(endedBy timers: [TimerRun]) -> FailedView {
-    let first: TimerRun = timers[0]
-    let before: World = history.world(at: first.end.step - 1)
-    let view: View = before.summary(of: first.replica).view
-    var groups: [FailedView.Group] = []
-    for timer in timers {
-      var replicas: [ReplicaID] = [timer.replica]
-      if let last = groups.last, timer.end.time <= last.end.time + before.configuration.shortestWait
-      {
-        replicas += groups.removeLast().replicas
-      }
-      groups.append(FailedView.Group(replicas: replicas.sorted(), end: timer.end))
+  func failedView(_ view: View, before lastStep: Int) -> FailedView? {
+    let next: QuorumOverlap.Quorum? = outcome.votes.viewStarts.first { $0.quorum.view > view }?.quorum
+    // A timeout that comes after the next view has started, or that it has not heard of, decides nothing.
+    let timers: [TimerRun] = timeline.timeouts.filter {
+      $0.view == view && $0.end.step <= min(next?.step ?? .max, lastStep)
     }
-    let resend: FailedView.Resend? = resend(starting: first)
-    let startAlike: Bool = groups.count == 1 && timers.allSatisfy { $0.timeout == first.timeout }
-    let backups: [ReplicaID] = before.correctReplicas.filter {
+    let heard: TimerRun? = timers.first { next?.members.contains($0.replica) ?? true }
+    guard let first = heard ?? timers.first, let last = timers.last else { return nil }
+    let before: World = history.world(at: first.end.step - 1)
+    let replicas: [ReplicaID] = timers.filter { $0.end.step >= first.end.step }.map(\.replica)
+      .uniqued().sorted()
+    let backups: [ReplicaID] = before.members.replicas.filter {
       $0 != before.settings(of: view).primary(of: view)
     }
+    let startAlike: Bool =
+      last.end.time <= first.end.time + before.configuration.shortestWait
+      && timers.allSatisfy { $0.timeout == first.timeout }
     return FailedView(
-      view: view, timer: first, groups: groups,
-      areAllBackups: backups.count > 1 && groups[0].replicas == backups,
-      resend: startAlike ? resend : nil, obstacle: obstacle(before: first, in: before))
+      view: view, replicas: replicas, areAllBackups: backups.count > 1 && replicas == backups,
+      timeout: first.timeout, lastExpiry: last.end.time,
+      resend: startAlike ? resend(starting: first) : nil, step: before.step,
+      obstacle: obstacle(before: first, in: before))
   }
 
   private func resend(starting timer: TimerRun) -> FailedView.Resend? {
     guard let client = timer.client else { return nil }
-    let earlier: [TraceEvent] = timeline.requests.filter {
+    let earlier: [TraceEvent] = outcome.report.requestLog.sendings.filter {
       $0.key.client == client && $0.value.time <= timer.start
     }.map(\.value)
     guard let sent = earlier.max(by: { $0.step < $1.step }) else { return nil }
@@ -118,7 +88,8 @@ extension MechanismBuilder {
     if let late = lateMessage(for: timer, in: before) { return .lateMessage(late) }
     let name: ReplicationProtocol = world.settings.protocol
     let hasLeaderCrashed: Bool = faults[decisiveFaults].contains {
-      $0.isInForce && $0.crashPoint == .afterSending(name.proposalKind)
+      guard case .afterSending(let sending)? = $0.crashPoint else { return false }
+      return $0.isInForce && sending.kind == name.proposalKind
     }
     let isUndecided: Bool = before.machines.allSatisfy {
       before.lastExecuted(of: $0) <= before.lastExecuted(of: timer.replica)

@@ -1,0 +1,88 @@
+internal import PBFT
+internal import Simulation
+
+/// Finds the step to a result that needs no view change.
+extension SummaryBuilder {
+  /// Says why the faults have not held the subject up, or else what is special about the run.
+  var stepOfUsualResult: Step {
+    if let step = stepOfAttackOnViewChange { return step }
+    let candidates: [FaultID] = askedFaults.isEmpty ? causes.actingFaults : askedFaults
+    if let (met, defence) = causes.defences.first(where: { $0.faults.contains(where: candidates.contains) }) {
+      return Step(claims: [.defence(defence)], faults: met.filter(candidates.contains))
+    }
+    if !shownRules.isEmpty, !shownRules.contains(where: causes.matters), outcome.ending == .settled {
+      return Step(claims: [.ruleIsNotMissed])
+    }
+    // Settings alone can make a request wait for a timer.
+    if let rescue = causes.rescue, rescue.endsWait { return Step(claims: [.rescue(rescue)]) }
+    return Step(claims: causes.actingFaults.isEmpty ? normalCase : [])
+  }
+
+  private var normalCase: [OutcomeClaim] {
+    let kinds: [RunFinding.Kind] = [.readAnswered, .executedTentatively, .checkpointStable]
+    if let finding = kinds.lazy.compactMap({ self.outcome.report[$0] }).first {
+      return [.finding(finding)]
+    }
+    let isAboutOtherSetting: Bool = outcome.comparison?.withDefaults.world.cluster == world.cluster
+    guard !isAboutOtherSetting, causes.relevantFaults.isEmpty else { return [] }
+    let ordered: [RequestCourse] = outcome.report.courses.filter { $0.sequence != nil }
+    if (2...4).contains(ordered.count), Set(ordered.map(\.name.client)).count == ordered.count {
+      return [.order(ordered.sorted { $0.sequence ?? .zero < $1.sequence ?? .zero })]
+    }
+    return world.cluster.hasEnoughReplicas ? [.clusterSize(world.cluster)] : []
+  }
+
+  /// Says what the subject waits for, and what ends the wait.
+  var stepOfDelay: Step {
+    let slowing: [FaultID] =
+      matteringFaults.isEmpty
+      ? causes.actingFaults.without(causes.earlierFaults).filter(causes.matters) : matteringFaults
+    let need: OutcomeClaim? = QuorumNeed(faults[slowing], in: world).map(OutcomeClaim.quorumNeed)
+    let reason: OutcomeClaim? = rejection(of: slowing) ?? need
+    guard let rescue = causes.rescue else { return Step(claims: [reason].compactMap(\.self), faults: slowing) }
+    guard rescue.endsWait else {
+      return Step(claims: [reason ?? lateMessages(before: rescue)].compactMap(\.self), faults: slowing)
+    }
+    let before: World = history.world(at: rescue.event.step - 1)
+    let obstacle: Obstacle? =
+      Obstacle(toWholeClusterIn: before) ?? Obstacle(outdatedClientOf: rescue.answer, in: history)
+      ?? (reason == nil ? missingVotes(suppliedBy: rescue, in: before) : nil)
+    let cause: OutcomeClaim? = obstacle.map { .obstacle($0, step: before.step, nil) } ?? reason
+    return Step(
+      claims: [cause, .rescue(rescue)].compactMap(\.self),
+      faults: slowing + faults(behind: obstacle, at: before.step))
+  }
+
+  private func lateMessages(before rescue: Rescue) -> OutcomeClaim? {
+    let late: [TracedMessage] = rescue.chain.compactMap(TracedMessage.init).filter {
+      delayedMessageIDs.contains($0.id)
+    }
+    if !late.isEmpty { return .lateMessages(late) }
+    if rescue.isNeedless { return .rescue(rescue) }
+    return rescue.relay.map { .defence(.relay($0)) }
+  }
+
+  /// Counts the votes of the replica that the rescue brings one, or else those that the result waits for.
+  private func missingVotes(suppliedBy rescue: Rescue, in before: World) -> Obstacle? {
+    var goal: WaitGoal = .result(rescue.answer.name)
+    if let copy = rescue.firstUsefulMessage,
+      copy.message.kind.role(in: world.settings.protocol) == .vote,
+      case .replica(let id) = copy.to, let n = copy.message.sequence
+    {
+      goal = .phase(.executed, n, at: id)
+    }
+    guard let wait = Diagnosis(.goal(goal), of: before).waits.first, !wait.isUnderWay,
+      wait.missing.fact.missingCount != nil
+    else { return nil }
+    return Obstacle(wait, in: before)
+  }
+
+  /// Returns the first check that rejects what the faults send.
+  func rejection(of ids: [FaultID]) -> OutcomeClaim? {
+    // Which replicas reject these MACs changes with the view.
+    let checked: [FaultID] = ids.filter {
+      if case .misbehaveClient(_, .badMACToBackups) = faults[$0].command { false } else { true }
+    }
+    return checked.compactMap(causes.defence).first(where: \.isRejection).map(OutcomeClaim.defence)
+  }
+}
