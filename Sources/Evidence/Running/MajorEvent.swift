@@ -1,62 +1,60 @@
-package import PBFT
-package import Simulation
+internal import PBFT
+internal import Simulation
 
 /// An event that the text of a running cluster may mention.
-package struct MajorEvent: Sendable {
-  /// Why a replica asks for a new view.
-  package enum Trigger: Sendable { case timeout, rotation, otherReplicas }
+enum MajorEvent: Sendable {
+  /// A fault or a repair, with all events of its step.
+  case command([TraceEvent])
+  case action(NodeAction)
 
-  package enum Kind: Sendable {
-    /// A fault, a repair or a change of the traffic, with all events of its step.
-    case command([TraceEvent])
-    case viewRequest(ReplicaID, View, Trigger)
-    case viewEntry(ReplicaID, View)
-    case stableCheckpoint(ReplicaID, SequenceNumber, watermarks: ClosedRange<SequenceNumber>)
-    case stateTransfer(ReplicaID, SequenceNumber)
-    /// A replica rejects a message for another reason than that it is late.
-    case rejection(ReplicaID, Message.Kind, from: Principal, Rule)
+  var step: Int { source.step }
+  var time: Instant { source.time }
+  var action: NodeAction? { if case .action(let action) = self { action } else { nil } }
+
+  private var source: TraceEvent {
+    switch self {
+    case .command(let events): events[0]
+    case .action(let action): action.source
+    }
   }
 
-  package let kind: Kind
-  package let step: Int
-  package let time: Instant
-
-  /// Finds the major events among those of one step.
+  /// Finds the major events of one step.
   static func all(in events: [TraceEvent]) -> [MajorEvent] {
-    events.compactMap { event in
-      kind(of: event, among: events).map {
-        MajorEvent(kind: $0, step: event.step, time: event.time)
+    let actions: [MajorEvent] = events.actions.filter(isMajor).map(MajorEvent.action)
+    guard case .command(let command)? = events.first?.kind, command.role != .neither,
+      command.reference == nil
+    else { return actions }
+    return [.command(events)] + actions
+  }
+
+  private static func isMajor(_ action: NodeAction) -> Bool {
+    guard !action.isOfTwin else { return false }
+    switch action.kind {
+    case .resendRequests, .askForView, .enterView, .stabilise, .installState: return true
+    case .decline:
+      guard let result = action.source.kind.ruleOutcome?.result, action.replica != nil else {
+        return false
+      }
+      // A replica also rejects the messages of a correct one, if they are too early or too late.
+      let isUntimely: Bool =
+        result.rule == .withinWatermarks || FaultLog.rulesForLateMessages.contains(result.rule)
+      return result.rule == .voteForOtherDigest || result.verdict == .refused && !isUntimely
+    default: return false
+    }
+  }
+}
+
+extension MessageDiagramLog {
+  /// Returns whether a fault, the first timeout in a view, or a new view has come after a step.
+  package func hasUrgentEvent(after earlier: Int) -> Bool {
+    let past: ArraySlice<MajorEvent> = majorEvents[..<majorEvents.partitionPoint { $0.step > step }]
+    return past.reversed().prefix { $0.step > earlier }.contains { event in
+      guard let kind = event.action?.kind else { return true }
+      switch kind {
+      case .askForView(_, .timeout), .enterView:
+        return past.first { $0.action?.kind == kind }?.step == event.step
+      default: return false
       }
     }
-  }
-
-  private static func kind(of event: TraceEvent, among events: [TraceEvent]) -> Kind? {
-    switch event.kind {
-    case .command(.load): .command(events)
-    case .command(let command) where command.role != .neither && command.reference == nil:
-      .command(events)
-    case .observed(.replica(let id), .view(let view, let isActive, _)):
-      isActive ? .viewEntry(id, view) : .viewRequest(id, view, trigger(at: id, among: events))
-    case .observed(.replica(let id), .stable(let proof, let low, let high)):
-      .stableCheckpoint(id, proof.sequence, watermarks: low...high)
-    case .observed(.replica(let id), .transferred(let n, _)): .stateTransfer(id, n)
-    case .receive(_, let message, let from, .replica(let id), let result)
-    where isOfFalseMessage(result):
-      .rejection(id, message.kind, from: from, result.rule)
-    default: nil
-    }
-  }
-
-  private static func isOfFalseMessage(_ result: RuleResult) -> Bool {
-    if result.rule == .voteForOtherDigest { return true }
-    guard result.verdict == .refused else { return false }
-    return result.rule != .withinWatermarks && !FaultLog.rulesForLateMessages.contains(result.rule)
-  }
-
-  private static func trigger(at id: ReplicaID, among events: [TraceEvent]) -> Trigger {
-    for case .timerFired(.replica(id), let timer) in events.lazy.map(\.kind) {
-      return timer == .rotate ? .rotation : .timeout
-    }
-    return .otherReplicas
   }
 }

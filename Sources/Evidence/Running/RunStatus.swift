@@ -1,67 +1,44 @@
-package import PBFT
+internal import PBFT
 package import Simulation
 
-/// What is happening to a running cluster, as facts that last long enough to be read.
-///
-/// It depends only on the step, and not on how the user got there.
+/// What is happening to a running cluster: one claim for the bold line, and some for the second.
 package struct RunStatus: Sendable {
-  /// The replicas that have asked for a view which has not started.
-  package struct ViewChange: Sendable {
-    package let view: View
-    /// Those with the same trigger as the first.
-    package let askers: [ReplicaID]
-    /// Those that have asked only because others did (§4.5.2).
-    package let joiners: [ReplicaID]
-    package let trigger: MajorEvent.Trigger
-    package let areAllBackups: Bool
-    /// The VIEW-CHANGEs at the next primary; nil in VR and Multi-Paxos, or if that replica is faulty.
-    package let voteCount: Int?
+  /// How far the screen has got through the news, so that no event is news twice.
+  package struct NewsPosition: Hashable, Sendable {
+    /// No event up to this step is new.
+    package var step: Int
+    /// Whether the event of that step is on the screen, where it may stay.
+    package var isShown: Bool = false
+
+    package init(after step: Int) { self.step = step }
   }
 
-  package enum Stage: Sendable {
-    /// No request is overdue, and nothing of note has happened lately.
-    case serving
-    /// The latest event of note; while a request is overdue, only a new view or a state transfer.
-    case after(MajorEvent)
-    case checkpoint(MajorEvent, discarded: ClosedRange<SequenceNumber>?)
-    /// A request is overdue, and its client has not resent it yet.
-    case beforeResend(ClientID)
-    /// The client has resent the request, and these replicas run their view-change timers (§4.4).
-    case resent(ClientID, timers: [ReplicaID])
-    case viewChange(ViewChange)
-    case fetchingState(ReplicaID, SequenceNumber)
-  }
-
-  /// A correct replica that lacks requests which the cluster has executed.
-  package struct Lag: Sendable {
-    package let replica: ReplicaID
-    package let count: Int
-    package let wait: Wait?
-  }
-
+  package private(set) var headline: RunClaim
+  /// Empty if the usual waiting line says what there is to say.
+  package private(set) var details: [RunClaim]
   /// The request that has waited longest, if something holds it up or it takes longer than usual.
   package let overdueRequest: RequestName?
-  package let stage: Stage
   /// What keeps the whole cluster from serving that request.
   package let obstacle: Obstacle?
-  /// Found only while no request is overdue.
-  package let lag: Lag?
+  /// The position once this status is on the screen.
+  package private(set) var newsPosition: NewsPosition
 
-  /// `wait` is that of the request which has waited longest.
-  package init(of world: World, _ log: MessageDiagramLog, wait: Wait?) {
-    let finder = RunStageFinder(
-      world: world, events: log.majorEvents.prefix { $0.step <= log.step })
-    guard let open = world.oldestOpenRequest, world.isOverdue(open, wait) else {
-      overdueRequest = nil
-      stage = finder.stageWithoutWait
-      obstacle = nil
-      lag = world.greatestLag
-      return
+  /// The diagnosis must be that of the request which has waited longest.
+  package init(
+    of world: World, _ log: MessageDiagramLog, _ diagnosis: Diagnosis, focus: RequestFocus,
+    after position: NewsPosition
+  ) {
+    let finder: RunStageFinder = RunStageFinder(world, log, diagnosis, focus, position)
+    let overdue: OpenRequest? = world.oldestOpenRequest.flatMap {
+      world.isOverdue($0, diagnosis.waits.first) ? $0 : nil
     }
-    overdueRequest = open.name
-    stage = finder.stage(ofWaitFor: open)
-    obstacle = Obstacle(toWholeClusterIn: world) ?? world.shortageOfVoters
-    lag = nil
+    let stage: RunStageFinder.Stage = overdue.map(finder.stage) ?? finder.stageWithoutWait
+    overdueRequest = overdue?.name
+    obstacle = overdue == nil ? nil : Obstacle(toWholeClusterIn: world) ?? world.shortageOfVoters
+    headline = obstacle.map(RunClaim.obstacle) ?? stage.headline
+    details = obstacle.map { finder.details(of: stage, behind: $0) } ?? stage.details
+    newsPosition = NewsPosition(after: stage.newsStep ?? position.step)
+    newsPosition.isShown = stage.newsStep != nil
   }
 }
 
@@ -69,11 +46,6 @@ extension World {
   /// Whether a client has resent a request for which it still waits.
   package var hasResentRequest: Bool {
     clients.contains { $0.outstandingRequest != nil && $0.retryCount > 0 }
-  }
-
-  /// Returns whether the low watermark of every running, correct member has reached `n` (§4.3).
-  package func haveAllDiscarded(upTo n: SequenceNumber) -> Bool {
-    correctReplicas.compactMap(pbftReplica).allSatisfy { $0.lowWatermark >= n }
   }
 
   fileprivate func isOverdue(_ request: OpenRequest, _ wait: Wait?) -> Bool {
@@ -89,15 +61,5 @@ extension World {
     }
     let quorum = settings.voteThresholds.quorum
     return voters.count < quorum ? .tooFewVoters(voters, quorum: quorum) : nil
-  }
-
-  fileprivate var greatestLag: RunStatus.Lag? {
-    let front = lastExecutedByCluster
-    guard let id = replicas(behind: front).min(by: { lastExecuted(of: $0) < lastExecuted(of: $1) })
-    else { return nil }
-    let log = ReplicaLog(id, in: self, executedByCluster: front, clusterView: clusterView)
-    guard case .behind(let count) = log.status else { return nil }
-    let diagnosis = Diagnosis(.goal(.phase(.executed, log.lastExecuted.next, at: id)), of: self)
-    return RunStatus.Lag(replica: id, count: count, wait: diagnosis.waits.first)
   }
 }

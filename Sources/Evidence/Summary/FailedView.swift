@@ -1,5 +1,5 @@
 package import PBFT
-package import Simulation
+internal import Simulation
 
 /// The timeouts that end a view, and what the first of them has waited for.
 struct FailedView: Sendable {

@@ -73,8 +73,6 @@ final class Scene: SharedState {
   private(set) lazy var focus: RequestFocus = messageLog.focus(
     in: world, chosen: chosenSequence,
     explained: openOutcome?.shown.outcome.subject?.name ?? pointedRequest)
-  /// The text below the picture during a run, unless a round's sentence stands there.
-  private(set) lazy var runStatus: RunStatusFormatter? = currentRunStatus
 
   var focusedSequence: SequenceNumber { focus.sequence }
 
@@ -117,7 +115,7 @@ final class Scene: SharedState {
     historyCache.diagram = nil
     playback.animation = nil
     playback.headline = nil
-    runStatus = nil
+    playback.text = nil
     historyCache.diagnoses.removeAll()
     // A compared simulation has its own step numbers, so it cannot look up the lesson stop.
     lessonDisplay = state.currentLessonDisplay

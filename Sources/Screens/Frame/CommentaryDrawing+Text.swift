@@ -12,15 +12,15 @@ internal import Simulation
 extension CommentaryDrawing {
   /// The bold line.
   var headlineTexts: [String] {
-    guard let status = scene.runStatus else {
-      return scene.playback.headline?.sentences ?? pausedHeadlineTexts
-    }
-    return echoInHeadline.map { [world.asSentence($0)] } ?? status.headlines
+    echoInHeadline.map { [world.asSentence($0)] } ?? scene.playback.text?.headline.wordings
+      ?? pausedHeadlineTexts
   }
+
+  var showsRunStatus: Bool { scene.playback.text?.status != nil }
 
   /// What the user has just done, which a run shows in place of its status for as long as the echo lasts.
   var echoInHeadline: String? {
-    guard scene.runStatus != nil, let notice, notice.kind == .echo else { return nil }
+    guard showsRunStatus, let notice, notice.kind == .echo else { return nil }
     return notice.inWords?.summary
   }
 
@@ -86,7 +86,7 @@ extension CommentaryDrawing {
 
   /// The texts of the second line, each divided where a further row should start.
   var waitingLineSentences: [[String]] {
-    if let details = scene.runStatus?.details { return details.map { [$0] } }
+    if let text = scene.playback.text { return text.details.wordings }
     if let quorum = missingQuorumSentence {
       return usualWaitingLineSentences.map { [quorum, $0.joined(separator: " ")] }.filter {
         $0[1].columns <= display.size.columns - 2
@@ -100,10 +100,10 @@ extension CommentaryDrawing {
     guard !scene.isRunning, world.guarantee.exceedsTolerance, world.hasResentRequest,
       !scene.hasUnsolvedExercise
     else { return nil }
-    return scene.statusWords.obstacleSentence
+    return scene.statusWords(after: RunStatus.NewsPosition(after: world.step)).obstacleSentence
   }
 
-  private var usualWaitingLineSentences: [[String]] {
+  var usualWaitingLineSentences: [[String]] {
     let words = DiagnosisFormatter(scene.overview, in: world, formatter)
     return scene.isRunning
       ? words.waitingLineSentences(about: scene.focus) : words.waitingLineSentences

@@ -111,7 +111,7 @@ struct CommentaryDrawing: Drawing {
     for sentences in waitingLineSentences {
       let text: String = sentences.joined(separator: " ")
       if text.columns <= columns { return [text] }
-      guard rows > 1, sentences.count > 1 || scene.runStatus != nil else { continue }
+      guard rows > 1, sentences.count > 1 || showsRunStatus else { continue }
       if sentences.allSatisfy({ $0.columns <= columns }) { return sentences }
       if [Span(text)].wrapped(width: columns).count == 2 { return [text] }
     }
@@ -134,7 +134,7 @@ struct CommentaryDrawing: Drawing {
     }
     if let words = notice.inWords {
       guard echoInHeadline == nil else { return [Span(words.detail.sentenceCased)] }
-      let isDescribed = words.isOneEvent && scene.showsEvents && scene.runStatus == nil
+      let isDescribed = words.isOneEvent && scene.showsEvents && !showsRunStatus
       return [Span(isDescribed ? words.detail : words.text, Style(.notice))]
     }
     let errorPrefix: String = notice.isError ? "\(text(glyphs.rejected)) " : ""

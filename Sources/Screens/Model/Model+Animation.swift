@@ -23,6 +23,8 @@ struct PlaybackAnimation: Hashable, Sendable {
   var historyPosition: Moment
   /// The completed fraction of the animation, from 0 to 1.
   var progress: Double = 0
+  /// The real time that the text on the screen still needs.
+  var leastMicroseconds: Int = 0
 
   var end: Instant { eventTimes.last ?? start }
 
@@ -39,8 +41,10 @@ struct PlaybackAnimation: Hashable, Sendable {
     // One playback interval (`speed.interval`) shows 20 ms of simulated time.
     let playbackIntervalCount: Double =
       Double(end.microseconds - start.microseconds) / Double(20_000 * acceleration)
-    return min(max(playbackIntervalCount, 1), endsWithDelivery ? 10 : 4)
+    let length: Double =
+      min(max(playbackIntervalCount, 1), endsWithDelivery ? 10 : 4)
       * Double(speed.interval.microseconds)
+    return max(length, Double(leastMicroseconds))
   }
 }
 

@@ -68,6 +68,7 @@ extension Model {
   mutating func tick() {
     let elapsed = playbackTickInterval
     if isRunning { ageNotice(by: elapsed) }
+    playback.text?.age(by: elapsed)
     switch playback.direction {
     case nil: continueStepAnimation()
     case .forwards: tickForwards(after: elapsed)

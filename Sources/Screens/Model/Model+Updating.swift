@@ -92,6 +92,7 @@ extension Model {
     refreshHeadline()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
     refreshDiagnoses()
+    refreshRunText()
     let requiredHistoryData: [HistoryLookup] =
       [.watchedValues] + tabs[tab].requiredHistoryData
       + (window?.requiredHistoryData(in: Scene(self)) ?? [])

@@ -1,5 +1,9 @@
+internal import Evidence
+internal import Explanations
+internal import PBFT
 internal import Simulation
 
+/// Keeps the text of a run up to date, as fast as it can be read.
 extension Model {
   /// At the highest speed a round lasts less than a frame.
   private var runsByRounds: Bool {
@@ -16,5 +20,44 @@ extension Model {
     if runsByRounds, playback.headline?.position == history.moment { return }
     playback.headline =
       runsByRounds ? RunHeadline(commentary.pausedHeadlineTexts, in: history) : nil
+  }
+
+  /// A text stays for 1.5 s; a user who speeds the run up wants its texts sooner too.
+  private var readingTime: Duration {
+    Duration(microseconds: 5 * min(preferences.speed.interval, Speed.normal.interval).microseconds)
+  }
+
+  mutating func refreshRunText() {
+    guard playback.direction == .forwards else { return playback.text = nil }
+    let step: Int = history.step
+    var text: RunText = playback.text.flatMap { $0.checkedStep <= step ? $0 : nil } ?? RunText(at: step)
+    let isUserAction: Bool = !text.hasOnlyAged
+    let hasEcho: Bool = notice?.kind == .echo && notice?.inWords != nil
+    let isUrgent: Bool =
+      isUserAction || historyCache.messages.hasUrgentEvent(after: text.checkedStep)
+    let isCovered: Bool = hasEcho && text.status != nil && !isUserAction
+    let mayChange: Bool = !isCovered && (isUrgent || text.mayChange(at: step, after: readingTime))
+    text.pass(step)
+    text.hasOnlyAged = false
+    if mayChange {
+      let commentary: CommentaryDrawing = commentary
+      let words: RunStatusFormatter? = commentary.scene.runStatus(after: text.news)
+      text.show(
+        words?.headlines ?? playback.headline?.sentences ?? commentary.pausedHeadlineTexts,
+        words?.details?.map { [$0] } ?? commentary.usualWaitingLineSentences, of: words?.status,
+        after: isUrgent ? .seconds(0) : readingTime)
+      if hasEcho, words != nil { text.hideBehindEcho() }
+    }
+    playback.text = text
+    lengthenAnimationToEndOfRound()
+  }
+
+  /// A round must not end before the sentence of the last one has been read, or its own would be missed.
+  private mutating func lengthenAnimationToEndOfRound() {
+    guard let animation = playback.animation, animation.progress == 0, let text = playback.text,
+      text.status == nil, let end = playback.headline?.endOfNextRound,
+      end <= animation.firstStep + animation.eventTimes.count
+    else { return }
+    playback.animation?.leastMicroseconds = readingTime.microseconds - text.headline.microseconds
   }
 }

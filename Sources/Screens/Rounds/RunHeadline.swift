@@ -17,18 +17,24 @@ struct RunHeadline: Sendable {
   init(_ sentences: [String], in history: History) {
     self.sentences = sentences
     position = history.moment
+    findNextRound(in: history)
   }
+
+  var endOfNextRound: Int? { nextRound?.lastStep }
 
   /// Takes account of the step that the run has just taken.
   mutating func advance(in history: History) {
     position = history.moment
-    if history.step > nextRound?.lastStep ?? searchedStep {
-      nextRound = history.round(after: history.step - 1)
-      searchedStep = history.step + TimeCommand.forwardSearchLimit
+    if let round = nextRound, round.lastStep == history.step {
+      sentences = RoundFormatter(round, in: history).sentences
+      sequence = round.sequence
     }
-    guard let round = nextRound, round.lastStep == history.step else { return }
-    sentences = RoundFormatter(round, in: history).sentences
-    sequence = round.sequence
+    if history.step >= endOfNextRound ?? searchedStep { findNextRound(in: history) }
+  }
+
+  private mutating func findNextRound(in history: History) {
+    nextRound = history.round(after: history.step)
+    searchedStep = history.step + TimeCommand.forwardSearchLimit
   }
 }
 

@@ -5,9 +5,8 @@ internal import Simulation
 
 extension Scene {
   /// The status takes a round's place under traffic, in a stall, and if the round is about another request.
-  var currentRunStatus: RunStatusFormatter? {
-    guard playback.direction == .forwards else { return nil }
-    let words = statusWords
+  func runStatus(after news: RunStatus.NewsPosition) -> RunStatusFormatter? {
+    let words = statusWords(after: news)
     if let headline = playback.headline {
       let isStalled = words.status.obstacle != nil && world.hasResentRequest
       let isAboutFocus = [nil, focusedSequence].contains(headline.sequence)
@@ -16,8 +15,8 @@ extension Scene {
     return words
   }
 
-  var statusWords: RunStatusFormatter {
-    let status = RunStatus(of: world, messageLog, wait: overview.waits.first)
+  func statusWords(after news: RunStatus.NewsPosition) -> RunStatusFormatter {
+    let status = RunStatus(of: world, messageLog, overview, focus: focus, after: news)
     return RunStatusFormatter(
       status, focus: focus, DiagnosisFormatter(overview, in: world, formatter))
   }

@@ -15,6 +15,8 @@ package struct Playback: Sendable {
   var isSuspended: Bool = false
   /// The bold line while a run without traffic goes forwards.
   @CopyOnWrite var headline: RunHeadline?
+  /// What the screen says while the run goes forwards.
+  @CopyOnWrite var text: RunText?
   /// The animation that shows simulated time passing between two events.
   ///
   /// Pausing playback does not reset it.
