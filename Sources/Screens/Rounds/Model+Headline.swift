@@ -58,6 +58,7 @@ extension Model {
       text.status == nil, let end = playback.headline?.endOfNextRound,
       end <= animation.firstStep + animation.eventTimes.count
     else { return }
-    playback.animation?.leastMicroseconds = readingTime.microseconds - text.headline.microseconds
+    let remainder: Int = readingTime.microseconds - text.headline.microseconds
+    playback.animation?.leastMicroseconds = remainder
   }
 }

@@ -46,7 +46,7 @@ import Testing
     let caption = shown.sentences.joined(separator: " ")
     let falseClaims = try HorizonJudge(after: driver.model.world).falseClaims(in: caption)
     #expect(falseClaims.isEmpty, "\(plan)\n\(caption)")
-    let request = try #require(shown.outcome.explainedRequest)
+    let request = try #require(shown.outcome.subject?.name)
     let problems = FrameJudge.problems(ofPictureIn: driver.scene, about: request) {
       driver.words(of: "\($0)").split(separator: " ").map(String.init)
     }

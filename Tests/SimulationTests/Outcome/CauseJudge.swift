@@ -195,13 +195,12 @@ struct CauseJudge {
           ? message.replica : nil
       }
       check("join threshold", (1..<count).contains(Set(askers).count))
-    case .otherVotes(let quorum):
+    case .otherVotes(let quorum, _, _):
       let voters = trace.compactMap {
         if case .observed(.replica(let id), .phase) = $0.kind { id } else { nil }
       }
       check(
-        "other votes",
-        causes.rescue?.kind == .timelyMessages && Set(voters).isSuperset(of: quorum ?? []))
+        "other votes", causes.rescue?.kind == .timelyMessages && Set(voters).isSuperset(of: quorum))
     case .earlierVotes:
       let isCounted = trace.contains {
         guard case .receive(_, let message, .replica(let id), _, let result) = $0.kind else {

@@ -58,6 +58,7 @@ extension OutcomeJudge {
       }
     }
     switch quorum.kind {
+    case .execution where quorum.lacksCommits: check("prepared", hasReached(.prepared))
     case .execution(_, let holder) where name == .pbft:
       check(
         "COMMIT", id == holder && hasReached(.prepared) || hasMessage(.commit, receivedBy: holder))

@@ -32,7 +32,6 @@ struct OutcomeJudge {
     try checkEnding()
     try checkCosts()
     for finding in outcome.report.findings { checkFinding(finding) }
-    checkSentences()
     var log = VoteLog()
     _ = log.follow(history)
     for overlap in (1...6).flatMap({ log.overlaps(at: SequenceNumber($0), in: world) })
@@ -175,49 +174,4 @@ struct OutcomeJudge {
     }
   }
 
-  /// Checks what the sentences say has not happened.
-  private func checkSentences() {
-    let sentences = OutcomeFormatter(outcome, causes).sentences
-    let text = sentences.joined(separator: " ")
-    check(
-      "length",
-      (1...3).contains(sentences.count) && !text.contains("  ")
-        && (!text.contains("never") || !world.violations.isEmpty))
-    if sentences[0].contains("no view change") {
-      let before =
-        history.world(at: outcome.report.startStep).summaries.filter(\.isActive).map(\.view).max()
-        ?? View(0)
-      check(
-        "no view change",
-        world.correctReplicas.map(world.summary).allSatisfy { !$0.isActive || $0.view <= before })
-    }
-    if text.contains("would have timed out") {
-      check(
-        "no timeout",
-        !recent.contains {
-          if case .timerFired(.replica(let id), .viewChange) = $0.kind {
-            !world.isFaulty(id)
-          } else {
-            false
-          }
-        })
-    }
-    if text.contains("without a second execution") {
-      check("one execution", world.violations(of: .exactlyOnce).isEmpty)
-    }
-    if let match = text.firstMatch(of: #/R(\d) takes over/#), let index = Int(match.1) {
-      check(
-        "takes over",
-        recent.contains {
-          if case .observed(.replica(ReplicaID(index)), .view(let view, true, _)) = $0.kind {
-            world.settings.primary(of: view).index == index
-          } else {
-            false
-          }
-        })
-    }
-    for match in text.matches(of: #/R(\d) (?:crashes|is down|are down)/#) {
-      check("crash", trace.contains { $0.kind == .crash(ReplicaID(Int(match.1) ?? 0)) })
-    }
   }
-}

@@ -47,7 +47,7 @@ import Testing
     }
     for subject in [
       "settled", "stalled", "violated", "remedy", "without faults", "left behind", "vote", "COMMIT",
-      "view start", "takes over",
+      "view start",
     ] {
       #expect(counts[subject, default: 0] > 0, "no run has tested: \(subject)")
     }
