@@ -62,7 +62,7 @@ import Testing
         "8. R1 starts view 1 from the VIEW-CHANGEs of R0, R1 and R2 (R1 joined without timing out). At seq 1, no request is reported, so R1 may propose any request there. The new view misses A: R3 prepared it, but its VIEW-CHANGE is still in flight.",
         "9. In view 1, R2 executes B at seq 1.",
         "10. Agreement is violated: seq 1 is B at R2, but A at R3.",
-        "Why R2 and R3 disagree at seq 1. COMMITs that let R3 execute A: R3. VIEW-CHANGEs that start view 1: R0, R1 and R2. The quorums share no replica. Disabled rule: committed (3 votes required).",
+        "Why R2 and R3 disagree at seq 1. Had prepared A when R3 executed it: R3. VIEW-CHANGEs that start view 1: R0, R1 and R2. The quorums share no replica. Disabled rule: committed (3 votes required).",
         "A correct replica in both quorums would have reported the request to the new primary.",
         "With the rule, the same moves do not reach `violated agreement`: R0, R1, R2 and R3 execute B at seq 1, as proposed in view 1.",
       ])

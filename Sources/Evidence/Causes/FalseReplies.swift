@@ -3,7 +3,7 @@ package import Simulation
 
 /// Replies with a wrong result that a client did not accept, and why it did not (§4.1).
 package struct FalseReplies: Sendable {
-  package enum Fate: Comparable, Sendable {
+  package enum Fate: Sendable {
     /// The client had its result before any of them arrived, and they were too few in any case.
     case late
     /// The client received some, but too few.
@@ -41,14 +41,8 @@ struct ReplyLog: Sendable {
     }
   }
 
-  /// Returns the false replies that came closest to being accepted, if all results are correct.
-  func falseReplies(to answers: [RequestTimes.Answer]) -> FalseReplies? {
-    answers.compactMap(falseReplies).max {
-      ($0.fate, $0.answer.cost.latency) < ($1.fate, $1.answer.cost.latency)
-    }
-  }
-
-  private func falseReplies(to answer: RequestTimes.Answer) -> FalseReplies? {
+  /// Returns the false replies to a request whose result is correct.
+  func falseReplies(to answer: RequestTimes.Answer) -> FalseReplies? {
     func digest(_ reply: Reply) -> String {
       reply.isDigest ? reply.result : Reply.digest(of: reply.result)
     }

@@ -6,7 +6,7 @@ extension OutcomeCauses {
   mutating func addDefences(of outcome: Outcome, _ reading: TraceReading) {
     let isSettled: Bool = outcome.ending == .settled
     let lastResultStep: Int = outcome.report.requests.answered.last?.acceptance.step ?? .max
-    if isSettled, let lies = reading.replies.falseReplies(to: outcome.report.requests.answered) {
+    if isSettled, let lies = outcome.subject?.answer.flatMap(reading.replies.falseReplies) {
       add(.replies(lies)) { fault in
         lies.senders.contains { id in
           fault.node == .replica(id)
@@ -99,7 +99,11 @@ extension OutcomeCauses {
     func removesVotes(_ fault: RunFault) -> Bool {
       hinders(fault, [.propose, .vote]) && !isCrashOfVoter(fault)
     }
-    add(.earlierVotes) { hinders($0, [.propose, .vote]) && isCrashOfVoter($0) && $0.isInForce }
+    if let quorum = quorums.first {
+      add(.earlierVotes(quorum.members, at: quorum.holder)) {
+        hinders($0, [.propose, .vote]) && isCrashOfVoter($0) && $0.isInForce
+      }
+    }
     let affected: [RunFault] = faults[undefended].filter(removesVotes)
     let unaffected: (members: [ReplicaID], holder: ReplicaID)? = quorums.first { quorum in
       affected.allSatisfy { $0.isOutside(quorum.members.map(Principal.replica)) }
@@ -118,7 +122,9 @@ extension OutcomeCauses {
 
 extension Outcome {
   /// Returns the votes that have let a replica send one of the replies that a request's client accepts.
-  fileprivate func quorums(usedBy course: RequestCourse) -> [(members: [ReplicaID], holder: ReplicaID)] {
+  fileprivate func quorums(usedBy course: RequestCourse) -> [(
+    members: [ReplicaID], holder: ReplicaID
+  )] {
     guard let answer = course.answer, let n = course.sequence else { return [] }
     var executions: [(members: [ReplicaID], holder: ReplicaID)] = []
     var certificates: [(members: [ReplicaID], holder: ReplicaID)] = []
@@ -128,7 +134,8 @@ extension Outcome {
       let members: [ReplicaID] = Array(quorum.members.prefix(world.cluster.quorum))
       guard Set(members).count == world.cluster.quorum else { continue }
       switch quorum.kind {
-      case .execution(_, let id) where answer.repliers.contains(id): executions.append((members, id))
+      case .execution(_, let id) where answer.repliers.contains(id):
+        executions.append((members, id))
       // A tentative reply needs only a prepared certificate (§5.1).
       case .certificate(_, let id)
       where answer.repliers.contains(id) && world.settings.executesTentatively:

@@ -12,8 +12,8 @@ package struct OutcomeCauses: Sendable {
     case joinThreshold(Int)
     /// The votes with which a replica has served the subject, and whether none of them is affected.
     case otherVotes([ReplicaID], at: ReplicaID, avoidsFaults: Bool)
-    /// Every quorum has a vote that the replica had sent before it crashed.
-    case earlierVotes
+    /// These votes have served the subject, and the replica had sent its own before it crashed.
+    case earlierVotes([ReplicaID], at: ReplicaID)
     case otherReplies([ReplicaID])
     /// A backup passed the request on to the primary (§4.1).
     case relay(TracedMessage)
@@ -137,8 +137,10 @@ package struct OutcomeCauses: Sendable {
     where outcome.ending == .settled && progress.view > next && progress.view.epoch == next.epoch
       && !progress.regularChanges.leadTo(next.next)
     {
+      // A replica whose fault helps to end the first view is more than the next primary.
       faults[id].isAtNextPrimary =
         faults[id].node == .replica(outcome.world.settings.primary(of: next))
+        && attribution?.decisive.faults.contains(id) != true
     }
     for id in setUp(among: faults, of: outcome.question) { faults[id].isSetUp = true }
     // In logs that were set up by hand, the moment of a crash means nothing.
@@ -170,7 +172,8 @@ package struct OutcomeCauses: Sendable {
 
   /// Returns whether a result comes later than without faults.
   func isDelayed(_ answer: RequestTimes.Answer) -> Bool {
-    attribution?.withoutFaults.isFaster(than: answer) ?? (answer.cost.latency > longestNormalLatency)
+    attribution?.withoutFaults.isFaster(than: answer)
+      ?? (answer.cost.latency > longestNormalLatency)
   }
 
   package func defence(against fault: FaultID) -> Defence? {

@@ -182,12 +182,19 @@ package struct OutcomeTrial: Sendable {
   /// Whether what came before the next command is over, and so no part of the outcome.
   private var startsReport: Bool {
     guard pending == nil, world.step <= latestStart,
-      !history.hasCommand(after: world.step - 1)
+      !history.hasCommand(after: world.step - 1), question != nil || !endsWithRepairs
     else { return false }
     guard question != nil, world.step == latestStart else {
       return world.violations.isEmpty && world.isAtRest
     }
     return world.pendingRequests.isEmpty && !world.clusterView.isChanging
+  }
+
+  /// Repairs that no request follows belong to the faults that they end.
+  private var endsWithRepairs: Bool {
+    history.recordedCommands(after: world.step, upTo: history.step).allSatisfy {
+      $0.command.role == .repair
+    }
   }
 
   private mutating func startReport(ifRequestIn events: [TraceEvent], _ before: World) {
@@ -275,7 +282,8 @@ package struct OutcomeTrial: Sendable {
   private mutating func conclude(_ ending: Outcome.Ending, mayNeedRemedy: Bool) {
     var outcome: Outcome = Outcome(
       ending: ending, world: world, report: report,
-      subject: report.subject(of: question, isUnderTraffic: world.loadInterval != nil), votes: votes,
+      subject: report.subject(of: question, isUnderTraffic: world.loadInterval != nil),
+      votes: votes,
       questionEnd: min(max(history.step, lastCommandStep), world.step), question: question,
       firstReplayedStep: start.step, laterTraffic: laterTraffic)
     if let defaults, world.violations.isEmpty, world.loadInterval == nil {

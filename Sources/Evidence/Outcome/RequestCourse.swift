@@ -32,7 +32,8 @@ extension RunReport {
     let end: Int = answer?.acceptance.step ?? .max
     let proposals: [RequestLog.Proposal] = requestLog.proposals[name] ?? []
     let executed: SequenceNumber? = progress.executed[name]
-    let proposal: RequestLog.Proposal? = proposals.last { $0.sequence == executed } ?? proposals.last
+    let proposal: RequestLog.Proposal? =
+      proposals.last { $0.sequence == executed } ?? proposals.last
     return RequestCourse(
       name: name, sendStep: sending.step, sendTime: sending.time,
       sequence: executed ?? proposal?.sequence, digest: proposal?.digest, answer: answer,
@@ -58,6 +59,8 @@ extension [RequestCourse] {
   /// The first that is left waiting, or else the slowest.
   var worst: RequestCourse? {
     first { $0.answer == nil }
-      ?? self.max { $0.answer?.cost.latency ?? .seconds(0) < $1.answer?.cost.latency ?? .seconds(0) }
+      ?? self.max {
+        $0.answer?.cost.latency ?? .seconds(0) < $1.answer?.cost.latency ?? .seconds(0)
+      }
   }
 }

@@ -48,14 +48,17 @@ struct RequestLog: Sendable {
     }
   }
 
-  private mutating func add(_ fault: Command, actingOn message: Message?, _ waiting: [RequestName]) {
+  private mutating func add(_ fault: Command, actingOn message: Message?, _ waiting: [RequestName])
+  {
     clientOfFault = fault.affectedClient ?? clientOfFault
     var named: RequestName?
     switch fault {
     case .deliver, .drop, .hold, .duplicate, .alter: named = request(in: message, among: waiting)
     default:
       let numbers: ClosedRange<SequenceNumber>? = fault.linkPattern?.filter.sequences
-      named = waiting.first { proposals[$0]?.last?.sequence == numbers?.lowerBound && numbers != nil }
+      named = waiting.first {
+        proposals[$0]?.last?.sequence == numbers?.lowerBound && numbers != nil
+      }
     }
     if let named {
       topic = Topic(request: named, isMoment: false)
@@ -68,7 +71,8 @@ struct RequestLog: Sendable {
     switch message {
     case nil, .checkpoint?: return nil
     case .request(let request)?: return waiting.first { $0 == RequestName(request) }
-    case .reply(let reply)?: return waiting.first { $0 == RequestName(reply.client, reply.timestamp) }
+    case .reply(let reply)?:
+      return waiting.first { $0 == RequestName(reply.client, reply.timestamp) }
     case let message?:
       return waiting.first { name in
         (proposals[name] ?? []).contains {

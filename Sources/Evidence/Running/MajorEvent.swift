@@ -45,13 +45,14 @@ enum MajorEvent: Sendable {
 }
 
 extension MessageDiagramLog {
-  /// Returns whether a fault, the first timeout in a view, or a new view has come after a step.
+  /// Returns whether a fault, a timeout or a new view has come after a step.
   package func hasUrgentEvent(after earlier: Int) -> Bool {
     let past: ArraySlice<MajorEvent> = majorEvents[..<majorEvents.partitionPoint { $0.step > step }]
     return past.reversed().prefix { $0.step > earlier }.contains { event in
       guard let kind = event.action?.kind else { return true }
       switch kind {
-      case .askForView(_, .timeout), .enterView:
+      case .askForView(_, .timeout): return true
+      case .enterView:
         return past.first { $0.action?.kind == kind }?.step == event.step
       default: return false
       }

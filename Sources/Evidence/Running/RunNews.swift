@@ -4,7 +4,7 @@ internal import Simulation
 /// Picks the recent event that the text of a running cluster reports.
 struct RunNews {
   /// An older event is no longer news.
-  private static let maxAge: Duration = .seconds(2)
+  private static let maxAge: Duration = .seconds(1)
 
   let world: World
   let events: ArraySlice<MajorEvent>
@@ -97,7 +97,8 @@ struct RunNews {
     guard low > .zero, !world.rulesOff.contains(.garbageCollection) else { return nil }
     let interval = world.settings.checkpointInterval
     var previous = SequenceNumber((low.number - 1) / interval * interval)
-    for case .observed(.replica(id), .stable(_, let earlier, _))? in events.map(\.action?.source.kind)
+    for case .observed(.replica(id), .stable(_, let earlier, _))? in events.map(
+      \.action?.source.kind)
     where earlier < low {
       previous = earlier
     }

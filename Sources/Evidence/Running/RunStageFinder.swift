@@ -46,7 +46,8 @@ struct RunStageFinder {
       return stage
     }
     if let stateFetch { return stateFetch }
-    let resendsToAll: Bool = !world.rulesOff.contains(.rebroadcast) && world.fault(of: client.id) == nil
+    let resendsToAll: Bool =
+      !world.rulesOff.contains(.rebroadcast) && world.fault(of: client.id) == nil
     guard client.retryCount > 0 else {
       let timer: PendingTimer? = world.pendingTimers.first {
         $0.owner == .client(client.id) && $0.name == .retry
@@ -91,7 +92,8 @@ struct RunStageFinder {
   private var stageOfNews: Stage? {
     guard let news else { return nil }
     return Stage(
-      headline: news.claim, details: resolvedConflict.map { [$0] } ?? steadyDetails,
+      headline: news.claim,
+      details: (resolvedConflict ?? slowResults?.headline).map { [$0] } ?? steadyDetails,
       newsStep: news.event.step)
   }
 
@@ -213,7 +215,8 @@ struct RunStageFinder {
       view: view, askers: askers, cause: first, areAllBackups: askers.sorted() == backups,
       joiners: asked.filter { $0.cause == .joinedOtherReplicas }.map(\.id))
     let reason: RunClaim? = first == .timeout ? unresolvedConflict(before: view) ?? cause : nil
-    return Stage(headline: .viewChange(change), details: [reason, votes(for: view)].compactMap(\.self))
+    return Stage(
+      headline: .viewChange(change), details: [reason, votes(for: view)].compactMap(\.self))
   }
 
   private func unresolvedConflict(before view: View) -> RunClaim? {
@@ -226,7 +229,9 @@ struct RunStageFinder {
   /// Nil in VR and Multi-Paxos, or if the next primary is faulty.
   private func votes(for view: View) -> RunClaim? {
     let id: ReplicaID = primary(of: view)
-    guard world.correctReplicas.contains(id), let replica = world.pbftReplica(id) else { return nil }
+    guard world.correctReplicas.contains(id), let replica = world.pbftReplica(id) else {
+      return nil
+    }
     let count: Int = replica.viewChanges.count { $0.view == view }
     let needed: Int = world.settings(of: view).voteRequirement(for: .newView).effectiveCount
     return count < needed ? .votes(at: id, for: view, count: count, needed: needed) : nil

@@ -42,7 +42,8 @@ extension SummaryBuilder {
   }
 
   func failedView(_ view: View, before lastStep: Int) -> FailedView? {
-    let next: QuorumOverlap.Quorum? = outcome.votes.viewStarts.first { $0.quorum.view > view }?.quorum
+    let next: QuorumOverlap.Quorum? = outcome.votes.viewStarts.first { $0.quorum.view > view }?
+      .quorum
     // A timeout that comes after the next view has started, or that it has not heard of, decides nothing.
     let timers: [TimerRun] = timeline.timeouts.filter {
       $0.view == view && $0.end.step <= min(next?.step ?? .max, lastStep)

@@ -58,6 +58,14 @@ package indirect enum OutcomeClaim: Sendable {
   // Why the request waits
   /// The obstacle is there after this step; the view is given if the cluster leaves it later.
   case obstacle(Obstacle, step: Int, View?)
+  /// The votes of the next clause are for this sequence number, which is below the subject's.
+  case behindEarlier(SequenceNumber)
+  /// An equivocation leaves each of these requests without a quorum of COMMITs, up to this step.
+  case noneCommits([Digest], step: Int)
+  /// A regular view change leads to this view, whose primary then fails.
+  case regularChange(to: View)
+  /// Too few others have followed these replicas into a view change (§4.5.2).
+  case leftViewAlone([ReplicaID], View)
   case quorumNeed(QuorumNeed)
   case defence(OutcomeCauses.Defence)
   /// The delayed deliveries in the chain of messages that has led to the result.

@@ -44,6 +44,7 @@ extension Outcome {
     guard progress.viewStarts.isEmpty, !world.clusterView.isChanging else {
       return .inView(subject.view)
     }
-    return .withoutViewChange(isFurther: world.viewChangeCount(from: View(0), to: viewAtSending) > 0)
+    return .withoutViewChange(
+      isFurther: world.viewChangeCount(from: View(0), to: viewAtSending) > 0)
   }
 }

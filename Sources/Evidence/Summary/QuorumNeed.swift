@@ -7,7 +7,7 @@ package struct QuorumNeed: Sendable {
     /// Every replica that still votes; the hindered ones are listed, unless all are.
     case all(hindered: [ReplicaID])
     case oneOf([ReplicaID])
-    }
+  }
 
   /// The replicas that cast no vote that counts.
   package let absent: [ReplicaID]

@@ -4,15 +4,22 @@ internal import Simulation
 /// Chooses the faults of the second sentence.
 extension SummaryBuilder {
   /// States the faults that the replays have shown to matter, and those that the third sentence rests on.
-  func faultClaims(including others: [FaultID]) -> [OutcomeClaim] {
+  func faultClaims(leadingTo step: Step) -> [OutcomeClaim] {
     let rules: [FaultID] = faults.ids { $0.disabledRule != nil }
     let candidates: [FaultID] = causes.relevantFaults.without(causes.earlierFaults).without(rules)
-    var ids: [FaultID] = (matteringFaults + askedFaults + others).uniqued().sorted().without(rules)
+    var ids: [FaultID] = (matteringFaults + askedFaults + step.faults).uniqued().sorted().without(
+      rules)
     if !isSubjectAffected && askedFaults.isEmpty || ids.isEmpty && shownRules.isEmpty {
       ids = (ids + candidates).uniqued().sorted()
     }
-    if causes.isViewChangeByHand { ids = (ids + candidates).uniqued().sorted().filter(isMoreThanSetUp) }
-    let acting: [FaultID] = described(among: ids.filter { faults[$0].hasActed })
+    if causes.isViewChangeByHand {
+      ids = (ids + candidates).uniqued().sorted().filter(isMoreThanSetUp)
+    }
+    // A fate says whose VIEW-CHANGE is missing, so the links that a set-up has cut add nothing.
+    let isFate: Bool = if case .fate? = step.claims.first { true } else { false }
+    let acting: [FaultID] = described(among: ids).filter {
+      faults[$0].hasActed && !(isFate && faults[$0].isSetUp && faults[$0].node == nil)
+    }
     var claims: [OutcomeClaim] = faults[shownRules].compactMap(\.disabledRule).uniqued().map {
       .disabledRule($0)
     }
@@ -20,7 +27,7 @@ extension SummaryBuilder {
       claims.append(setUp)
     }
     if !acting.isEmpty { return claims + [.faults(faults[acting])] }
-    let idleCount: Int = described(among: ids).count
+    let idleCount: Int = described(among: ids).count { !faults[$0].hasActed }
     guard idleCount > 0 else { return claims }
     let isFinal: Bool = outcome.laterTraffic?.isCutShort != true
     return claims + [.idleFaults(count: idleCount, isFinal: isFinal)]
@@ -39,13 +46,15 @@ extension SummaryBuilder {
   /// The decisive faults, and those without which a replay has had shorter waits.
   var matteringFaults: [FaultID] {
     guard outcome.ending == .settled else { return decisiveFaults }
+    let isLossy: Bool = faults.contains(where: \.losesAtRandom) && isSubjectAffected
     let slowing: [FaultID] = (causes.attribution?.influences ?? []).filter {
       switch $0.effect {
       case .delay, .furtherViewChange: true
       // Under random loss, the next seed may well show no difference.
       case .unclear:
         causes.result.isSlower(than: $0.resultWithout)
-          || isSubjectAffected && faults[$0.fault].losesAtRandom
+          || isLossy
+            && (faults[$0.fault].losesAtRandom || faults[$0.fault].absentReplica(in: world) != nil)
       default: false
       }
     }.map(\.fault).filter(causes.actingFaults.contains)
@@ -71,7 +80,9 @@ extension SummaryBuilder {
       }
     }
     let isOnlyTopic: Bool = causes.relevantFaults.without(rules).isEmpty
-    let asked: [FaultID] = rules.filter { isOnlyTopic ? faults[$0].isInForce : askedFaults.contains($0) }
+    let asked: [FaultID] = rules.filter {
+      isOnlyTopic ? faults[$0].isInForce : askedFaults.contains($0)
+    }
     return (effective + asked).uniqued()
   }
 

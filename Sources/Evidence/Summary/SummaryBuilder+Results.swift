@@ -6,16 +6,29 @@ extension SummaryBuilder {
   /// Says why the faults have not held the subject up, or else what is special about the run.
   var stepOfUsualResult: Step {
     if let step = stepOfAttackOnViewChange { return step }
+    if let claim = loneTimeouts { return Step(claims: [claim]) }
     let candidates: [FaultID] = askedFaults.isEmpty ? causes.actingFaults : askedFaults
-    if let (met, defence) = causes.defences.first(where: { $0.faults.contains(where: candidates.contains) }) {
+    if let (met, defence) = causes.defences.first(where: {
+      $0.faults.contains(where: candidates.contains)
+    }) {
       return Step(claims: [.defence(defence)], faults: met.filter(candidates.contains))
     }
-    if !shownRules.isEmpty, !shownRules.contains(where: causes.matters), outcome.ending == .settled {
+    if !shownRules.isEmpty, !shownRules.contains(where: causes.matters), outcome.ending == .settled
+    {
       return Step(claims: [.ruleIsNotMissed])
     }
     // Settings alone can make a request wait for a timer.
     if let rescue = causes.rescue, rescue.endsWait { return Step(claims: [.rescue(rescue)]) }
     return Step(claims: causes.actingFaults.isEmpty ? normalCase : [])
+  }
+
+  /// The replicas whose own timers have taken them out of a view that goes on.
+  private var loneTimeouts: OutcomeClaim? {
+    let cluster: ClusterView = world.clusterView
+    let ids: [ReplicaID] = cluster.replicasAhead.filter { id in
+      timeline.timeouts.contains { $0.replica == id && $0.view == cluster.view }
+    }
+    return ids.isEmpty || cluster.isChanging ? nil : .leftViewAlone(ids, cluster.view)
   }
 
   private var normalCase: [OutcomeClaim] {
@@ -39,9 +52,12 @@ extension SummaryBuilder {
       ? causes.actingFaults.without(causes.earlierFaults).filter(causes.matters) : matteringFaults
     let need: OutcomeClaim? = QuorumNeed(faults[slowing], in: world).map(OutcomeClaim.quorumNeed)
     let reason: OutcomeClaim? = rejection(of: slowing) ?? need
-    guard let rescue = causes.rescue else { return Step(claims: [reason].compactMap(\.self), faults: slowing) }
+    guard let rescue = causes.rescue else {
+      return Step(claims: [reason].compactMap(\.self), faults: slowing)
+    }
     guard rescue.endsWait else {
-      return Step(claims: [reason ?? lateMessages(before: rescue)].compactMap(\.self), faults: slowing)
+      return Step(
+        claims: [reason ?? lateMessages(before: rescue)].compactMap(\.self), faults: slowing)
     }
     let before: World = history.world(at: rescue.event.step - 1)
     let obstacle: Obstacle? =

@@ -9,7 +9,8 @@ extension SummaryBuilder {
         claims: [.obstacle(obstacle, step: world.step, nil)],
         faults: faults(behind: obstacle, at: world.step))
     }
-    let need: QuorumNeed? = QuorumNeed(faults[decisiveFaults].filter { $0.repair == nil }, in: world)
+    let need: QuorumNeed? = QuorumNeed(
+      faults[decisiveFaults].filter { $0.repair == nil }, in: world)
     if let reason = rejection(of: decisiveFaults) ?? need.map(OutcomeClaim.quorumNeed) {
       return Step(claims: [reason])
     }
@@ -48,7 +49,8 @@ extension SummaryBuilder {
     for view in views.suffix(4).reversed() {
       guard let failed = failedView(view, before: world.step) else { continue }
       switch failed.obstacle {
-      case nil, .tooFewInView, .primaryHasLeft, .missing(.awaitsNewView, _), .missing(.fewActive, _):
+      case nil, .tooFewInView, .primaryHasLeft, .missing(.awaitsNewView, _),
+        .missing(.fewActive, _):
         continue
       default: return failed
       }

@@ -66,9 +66,30 @@ extension SummaryBuilder {
   private func reason(for failed: FailedView?, isOneOfSeveral: Bool) -> OutcomeClaim? {
     let need: OutcomeClaim? = QuorumNeed(faults[matteringFaults], in: world).map { .quorumNeed($0) }
     if let rejection = rejection(of: decisiveFaults) { return rejection }
-    // What has ended the first view says nothing about the later ones.
-    guard !isOneOfSeveral, let failed, let obstacle = failed.obstacle else { return need }
-    return .obstacle(obstacle, step: failed.step, nil)
+    guard let failed, need == nil || !isOneOfSeveral else { return need }
+    switch failed.obstacle {
+    // A diagnosis names the next free sequence number, which says nothing about the subject.
+    case nil, .missing(.notProposed, _):
+      let isNewPrimary: Bool = outcome.progress.regularViews.contains(failed.view)
+      return need ?? (isNewPrimary ? .regularChange(to: failed.view) : nil)
+    case let obstacle?:
+      // What has ended the first view says nothing about the later ones.
+      let view: View? = isOneOfSeveral ? failed.view : nil
+      return conflict(upTo: failed.step) ?? .obstacle(obstacle, step: failed.step, view)
+    }
+  }
+
+  /// Nil unless the subject and one rival have split the votes.
+  private func conflict(upTo step: Int) -> OutcomeClaim? {
+    for fault in faults[decisiveFaults] {
+      let digests: [Digest] = fault.shares.map(\.digest)
+      guard digests.count == 2, digests.contains(where: { $0 == outcome.subject?.digest }),
+        let n = fault.proposals.first?.message.sequence,
+        outcome.votes.executions(at: n).allSatisfy({ $0.step > step })
+      else { continue }
+      return .noneCommits(digests, step: step)
+    }
+    return nil
   }
 
   private func timeouts(

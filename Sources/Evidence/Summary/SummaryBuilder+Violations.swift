@@ -13,7 +13,8 @@ extension SummaryBuilder {
     let byzantine: [ReplicaID] = world.machines.filter { id in
       decisive.contains { $0.node == .replica(id) }
     }
-    return Step(claims: [twoQuorums(behind: violation), excess(among: byzantine)].compactMap(\.self))
+    return Step(
+      claims: [twoQuorums(behind: violation), excess(among: byzantine)].compactMap(\.self))
   }
 
   /// Nil unless more of these replicas have been Byzantine than the protocol tolerates.
@@ -70,7 +71,9 @@ extension SummaryBuilder {
   }
 
   private func acceptedForgery(among decisive: [RunFault]) -> OutcomeClaim? {
-    decisive.flatMap(\.receptions).first { $0.label == .acceptedForgery }.map { .defence(.check($0)) }
+    decisive.flatMap(\.receptions).first { $0.label == .acceptedForgery }.map {
+      .defence(.check($0))
+    }
   }
 
   private func twoQuorums(behind violation: Violation) -> OutcomeClaim? {

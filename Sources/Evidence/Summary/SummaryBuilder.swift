@@ -36,8 +36,8 @@ final class SummaryBuilder {
       summary.step = [repairs]
       return summary
     }
-    let step: Step = step
-    summary.faults = faultClaims(including: step.faults)
+    let step: Step = namingEarlierSequence(step)
+    summary.faults = faultClaims(leadingTo: step)
     let other: OutcomeClaim? = requestThatEndsDifferently
     var aftermath: [OutcomeClaim] = aftermath
     // If the subject fares as usual, what the faults leave behind is the other half of the result.
@@ -63,6 +63,14 @@ final class SummaryBuilder {
     guard let answer = subject.answer else { return stepToStall(of: subject) }
     if dependsOnViewChange(subject, answer) { return stepThroughViewChange(of: subject) }
     return isSubjectDelayed ? stepOfDelay : stepOfUsualResult
+  }
+
+  /// Votes that a step counts would otherwise be taken for the subject's own.
+  private func namingEarlierSequence(_ step: Step) -> Step {
+    guard case .obstacle(.missing(.votes(let kind, let n, _, _, _), _), _, _)? = step.claims.first,
+      kind != .checkpoint, let own = outcome.subject?.sequence, n < own
+    else { return step }
+    return Step(claims: [.behindEarlier(n)] + step.claims, faults: step.faults)
   }
 
   // MARK: How the requests fare

@@ -96,6 +96,7 @@ extension FaultFormatter {
           ? ", and falls silent"
           : withholds ? ", and withholds other \(proposal.pluralName)" : "")
     case .misbehaveClient(_, .badMACToBackups): return "sends MACs that only the primary can verify"
+    case .misbehaveClient(_, .badMAC(let ids)): return "sends MACs that \(ids.names) cannot verify"
     case .misbehaveClient(_, let kind):
       guard kind == .oldTimestamps,
         case .request(let request)? = TracedMessage(act.example)?.message

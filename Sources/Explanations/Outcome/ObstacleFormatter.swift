@@ -78,7 +78,8 @@ struct ObstacleFormatter {
       .election(let kind, _, let id, let have, let need):
       tally(id, have, need, kind)
     case .viewChanges(let id, _, _, let have, let need): tally(id, have, need, .viewChange)
-    case .replies(let client, let have, let need): tally(client, have, need, .reply)
+    case .replies(let client, let have, let need):
+      "\(client) has \(have) of the \(pluralised(need, "matching reply")) needed"
 
     case .fewActive(let view, let have, let need):
       "\(have == 0 ? "no replica" : "only " + pluralised(have, "replica")) \(have > 1 ? "are" : "is") in \(formatter.label(view)), short of a quorum of \(need)"

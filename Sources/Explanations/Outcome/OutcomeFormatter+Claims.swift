@@ -19,11 +19,13 @@ extension OutcomeFormatter {
 
   private func connective(_ first: OutcomeClaim, _ second: OutcomeClaim, isLast: Bool) -> String {
     switch (first, second) {
-    case (.result, .leftBehind), (.result, .keepLagging), (.result, .unfinishedViewChange): ", but "
+    case (_, .leftBehind), (_, .keepLagging), (_, .unfinishedViewChange), (.behindEarlier, _):
+      ", but "
     case (.result, .obstacle): ", but by the end "
     // The obstacle is what a diagnosis finds the first timer to have waited for.
-    case (.obstacle, .timeouts): ", so "
-    case (.obstacle, _), (.quorumNeed, _), (.defence, _), (.fate, _), (.earlierViolation, _),
+    case (.obstacle, .timeouts), (.noneCommits, .timeouts): ", so "
+    case (.obstacle, _), (.noneCommits, _), (.quorumNeed, _), (.defence, _), (.fate, _),
+      (.earlierViolation, _),
       (.disabledRule, _), (.twoQuorums, _):
       "; "
     default: isLast ? ", and " : ", "
@@ -47,7 +49,8 @@ extension OutcomeFormatter {
     case .unfinishedViewChange(let view): "the change to \(formatter.label(view)) is unfinished"
     case .stateTransfer(let node, let n, let time):
       "\(node) installs the state of checkpoint \(n.number) by state transfer at \(formatter.secondsText(time))"
-    case .catchUp(let nodes, let time): "\(nodes.with("catch")) up by \(formatter.secondsText(time))"
+    case .catchUp(let nodes, let time):
+      "\(nodes.with("catch")) up by \(formatter.secondsText(time))"
     case .leftBehind(let ids): "\(ids.with("are")) left behind"
     case .keepLagging(let ids, isThroughout: true):
       "\(ids.with("stay")) behind while the traffic runs"
@@ -78,6 +81,13 @@ extension OutcomeFormatter {
         + ObstacleFormatter(
           members: world.members.replicas, wait: outcome.waits.first, formatter: formatter
         ).clause(obstacle)
+    case .behindEarlier(let n): "the earlier \(n.label) has to execute first"
+    case .noneCommits(let digests, _):
+      "neither \(digests.map(formatter.name).joinedAsList(with: "nor")) gets enough votes to commit"
+    case .regularChange(let view):
+      "a regular view change makes \(world.settings(of: view).primary(of: view)) the primary"
+    case .leftViewAlone(let ids, let view):
+      "\(ids.with("time")) out alone, and then \(agreeing("take", with: ids.count)) no part in \(formatter.label(view))"
     case .quorumNeed(let need): clause(need)
     case .defence(let defence): clause(defence)
     case .lateMessages(let copies): clause(late: copies)
@@ -93,13 +103,16 @@ extension OutcomeFormatter {
       (repair.map { "once \(clause($0)), " } ?? "")
         + "\(world.settings(of: view).primary(of: view)) takes over with "
         + formatter.protocol.viewChangeVoteKind.counted(count)
-    case .fate(let fate, let all): FateFormatter(all, formatter, introducesPrimary: true).clause(fate)
-    case .newProposal(let digest, let n): "\(formatter.name(of: digest)) is proposed again at \(n.label)"
+    case .fate(let fate, let all):
+      FateFormatter(all, formatter, introducesPrimary: true).clause(fate)
+    case .newProposal(let digest, let n):
+      "\(formatter.name(of: digest)) is proposed again at \(n.label)"
     case .rescue(let rescue): "at \(formatter.secondsText(rescue.event.time)), \(clause(rescue))"
 
     case .staleReads(let reads): clause(reads)
     case .acceptedReplies(let answer): clause(accepting: answer)
-    case .repeatedVotes(let id, let voters): "\(id) counts the COMMIT of \(voters.names) more than once"
+    case .repeatedVotes(let id, let voters):
+      "\(id) counts the COMMIT of \(voters.names) more than once"
     case .quorumsTooSmall(let size):
       "among \(formatter.cluster.replicaCount) replicas, two quorums of \(size) need not share a correct one"
     case .twoQuorums(let count): "each side gets \(count) COMMITs"
@@ -133,14 +146,17 @@ extension OutcomeFormatter {
       return "\(client) gets a result\(letter(of: course).map { " for " + $0 } ?? "") after \(wait)"
     }
     return
-      "\(client) sends \(letter(of: course) ?? "a request") at \(formatter.secondsText(course.sendTime)) and gets a result after \(wait)"
+      "\(sending(of: course)) and gets a result after \(wait)"
   }
 
   private func leftWaiting(_ course: RequestCourse) -> String {
-    let request: String? =
-      letter(of: course)
-      ?? (course.sendTime > .start ? "the request of \(formatter.secondsText(course.sendTime))" : nil)
-    return "\(course.name.client) is left waiting" + (request.map { " for a result for " + $0 } ?? "")
+    guard course.sendTime == .start else { return "\(sending(of: course)) and is left waiting" }
+    return
+      "\(course.name.client)\(letter(of: course).map { "'s request " + $0 } ?? "") is left waiting"
+  }
+
+  private func sending(of course: RequestCourse) -> String {
+    "\(course.name.client) sends \(letter(of: course) ?? "a request") at \(formatter.secondsText(course.sendTime))"
   }
 
   private func clause(onOther course: RequestCourse, awaiting view: View?) -> String {
@@ -149,8 +165,11 @@ extension OutcomeFormatter {
       "\(course.name.client)'s "
       + (letter(of: course).map { "request " + $0 } ?? (isOwn ? "other request" : "request"))
     guard let answer = course.answer else { return "\(request) gets no result" }
-    guard let view else { return "\(request) gets its result after \(seconds(answer.cost.latency))" }
-    return "\(request) waits \(seconds(answer.cost.latency)), for a change to \(formatter.label(view))"
+    guard let view else {
+      return "\(request) gets its result after \(seconds(answer.cost.latency))"
+    }
+    return
+      "\(request) waits \(seconds(answer.cost.latency)), for a change to \(formatter.label(view))"
   }
 
   private func phrase(_ manner: OutcomeClaim.Manner) -> String {
@@ -158,7 +177,8 @@ extension OutcomeFormatter {
     case .inView(let view): ", in \(formatter.label(view))"
     case .slowerThan(let usual):
       " instead of \(world.loadInterval == nil ? "" : "at most ")\(seconds(usual))"
-    case .withoutViewChange(let isFurther): ", with no \(isFurther ? "further " : "")\(viewChangeNoun)"
+    case .withoutViewChange(let isFurther):
+      ", with no \(isFurther ? "further " : "")\(viewChangeNoun)"
     }
   }
 
@@ -173,8 +193,9 @@ extension OutcomeFormatter {
 
   private func clause(failed views: [View]) -> String {
     let noun: String = formatter.terms.view + "s"
-    return views.count > 3
-      ? "timers end \(views.count) \(noun)" : "timers end \(noun) \(views.map(\.name).joinedAsList())"
+    let subject: String =
+      views.count > 3 ? "\(views.count) \(noun)" : "\(noun) \(views.map(\.name).joinedAsList())"
+    return "\(subject) end in timeouts"
   }
 
   private func clause(_ need: QuorumNeed) -> String {

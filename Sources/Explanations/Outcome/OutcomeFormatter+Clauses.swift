@@ -46,7 +46,8 @@ extension OutcomeFormatter {
       "\(quorum.count) other replicas are a quorum"
     case .otherVotes(let quorum, let id, _):
       "\(id) still gets a quorum, with the votes of \(quorum.count <= 5 ? quorum.allNames : quorum.names)"
-    case .earlierVotes: "the votes already sent still count"
+    case .earlierVotes(let quorum, _):
+      "the votes already sent still count, so \(quorum.count <= 5 ? quorum.allNames : quorum.names) are a quorum"
     case .oneOperation(let operation): "only one of them is executed (\(operation))"
     case .relay(let copy): "\(copy.from) forwards the request to \(copy.to)"
     case .otherReplies(let ids):

@@ -20,7 +20,8 @@ extension OutcomeFormatter {
       (causes.attribution?.named.faults ?? []) + causes.relevantFaults.filter(causes.matters)
       + causes.relevantFaults
     let further: [[String]] = [
-      furtherClauses, detailsOfEnding, computingRemark, forgeries, replays?.remarks ?? [], limit(causes),
+      furtherClauses, detailsOfEnding, computingRemark, forgeries, replays?.remarks ?? [],
+      limit(causes),
     ]
     let sections: [[Section]] = [
       section("Also:", further.flatMap(\.self)),
@@ -89,7 +90,8 @@ extension OutcomeFormatter {
   private var messageCounts: [String] {
     guard let answer = outcome.subject?.answer else { return [] }
     let count: Int = answer.cost.messageCount
-    let withoutFaults: RunResult? = causes?.faults.isEmpty == false ? causes?.attribution?.withoutFaults : nil
+    let withoutFaults: RunResult? =
+      causes?.faults.isEmpty == false ? causes?.attribution?.withoutFaults : nil
     let normal: Int? = withoutFaults?.cost(of: answer.name)?.messageCount
     return [
       "\(count) messages are sent while the request waits"

@@ -7,8 +7,8 @@ internal import Simulation
 ///
 /// This is a class so that unoptimised closures do not copy the simulation.
 package final class OutcomeFormatter {
-  /// Four rows of 77 columns hold this many characters, however their words break.
-  private static let maxCaptionLength: Int = 270
+  /// The room for a caption on a screen of 80x24.
+  private static let captionSize: (columns: Int, rows: Int) = (77, 4)
 
   let outcome: Outcome
   let causes: OutcomeCauses?
@@ -32,8 +32,7 @@ package final class OutcomeFormatter {
 
   /// The caption: the result, the faults, and the step from those to the result.
   ///
-  /// If they are too long, whole facts are left out: the end of the step, further
-  /// faults, and then the step.
+  /// If they are too long, whole facts are left out: further faults first, and the step last.
   package var sentences: [String] {
     var step: ArraySlice<OutcomeClaim> = summary.step[...]
     var faults: ArraySlice<OutcomeClaim> = summary.faults[...]
@@ -42,19 +41,34 @@ package final class OutcomeFormatter {
       let texts: [String] = [
         result, clauses(Array(faults), maxFaultCount: maxFaultCount), clauses(Array(step)),
       ].filter { !$0.isEmpty }.map(world.asSentence)
-      guard texts.joined(separator: " ").count > Self.maxCaptionLength else { return texts }
-      if step.count > 1 {
+      if Self.fit(texts) { return texts }
+      if step.count > 2 {
         step = step.dropLast()
       } else if maxFaultCount > 1 {
         maxFaultCount -= 1
-      } else if !step.isEmpty, !step.contains(where: \.isAboutOtherRequest) {
-        step = []
-      } else if !faults.isEmpty {
+      } else if faults.count > 1 {
         faults = faults.dropLast()
+      } else if !step.isEmpty, !step.contains(where: \.isAboutOtherRequest) {
+        step = step.dropLast()
+      } else if !faults.isEmpty {
+        faults = []
       } else {
         return texts
       }
     }
+  }
+
+  /// Returns whether the sentences fit after the counter of an answer's stops, such as "10/10".
+  private static func fit(_ sentences: [String]) -> Bool {
+    var rowCount: Int = 1
+    var column: Int = "10/10".count
+    for word in sentences.joined(separator: " ").split(separator: " ") {
+      column += 1 + word.count
+      guard column > captionSize.columns else { continue }
+      rowCount += 1
+      column = word.count
+    }
+    return rowCount <= captionSize.rows
   }
 
   /// The sentences that the caption leaves out, or has had to shorten.
@@ -65,7 +79,8 @@ package final class OutcomeFormatter {
   }
 
   var hasSeveralRequests: Bool {
-    world.requestLabels.count > 1 || report.requests.answered.count + report.requests.waiting.count > 1
+    world.requestLabels.count > 1
+      || report.requests.answered.count + report.requests.waiting.count > 1
   }
 
   func paragraph(_ clauses: [String]) -> String {

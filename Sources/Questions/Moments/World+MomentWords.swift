@@ -35,7 +35,9 @@ extension World {
       if kind == settings.protocol.proposalKind { return "\(subject) proposed\(object)" }
       let article = kind == newViewKind ? "the" : "its"
       return "\(subject) sent \(article) \(kind.rawValue)\(request.map { " for " + $0 } ?? "")"
-    case .backupsAskedForView: return "the \(terms.backup)s have asked for the next \(terms.view)"
+    case .backupsAskedForView:
+      return
+        "the \(terms.backup)s have sent their \(settings.protocol.viewChangeKinds[0].pluralName)"
     case .enteredView(let replicas):
       guard case .view(let view) = moment.topic else {
         return "\(subject(replicas)) entered the next \(terms.view)"

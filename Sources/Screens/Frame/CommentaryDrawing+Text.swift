@@ -12,11 +12,11 @@ internal import Simulation
 extension CommentaryDrawing {
   /// The bold line.
   var headlineTexts: [String] {
-    echoInHeadline.map { [world.asSentence($0)] } ?? scene.playback.text?.headline.wordings
+    echoInHeadline.map { [world.asSentence($0)] } ?? scene.playback.text?.headlines
       ?? pausedHeadlineTexts
   }
 
-  var showsRunStatus: Bool { scene.playback.text?.status != nil }
+  var showsRunStatus: Bool { scene.playback.text?.isStatus ?? false }
 
   /// What the user has just done, which a run shows in place of its status for as long as the echo lasts.
   var echoInHeadline: String? {
@@ -86,7 +86,7 @@ extension CommentaryDrawing {
 
   /// The texts of the second line, each divided where a further row should start.
   var waitingLineSentences: [[String]] {
-    if let text = scene.playback.text { return text.details.wordings }
+    if let text = scene.playback.text { return text.details }
     if let quorum = missingQuorumSentence {
       return usualWaitingLineSentences.map { [quorum, $0.joined(separator: " ")] }.filter {
         $0[1].columns <= display.size.columns - 2

@@ -30,35 +30,36 @@ extension Model {
   mutating func refreshRunText() {
     guard playback.direction == .forwards else { return playback.text = nil }
     let step: Int = history.step
-    var text: RunText = playback.text.flatMap { $0.checkedStep <= step ? $0 : nil } ?? RunText(at: step)
+    var text: RunText =
+      playback.text.flatMap { $0.checkedStep <= step ? $0 : nil } ?? RunText(at: step)
     let isUserAction: Bool = !text.hasOnlyAged
     let hasEcho: Bool = notice?.kind == .echo && notice?.inWords != nil
     let isUrgent: Bool =
       isUserAction || historyCache.messages.hasUrgentEvent(after: text.checkedStep)
-    let isCovered: Bool = hasEcho && text.status != nil && !isUserAction
-    let mayChange: Bool = !isCovered && (isUrgent || text.mayChange(at: step, after: readingTime))
-    text.pass(step)
+    let isCovered: Bool = hasEcho && text.isStatus && !isUserAction
+    text.checkedStep = step
     text.hasOnlyAged = false
-    if mayChange {
+    // A round's text changes only with an event, so that its pace is the same without animation.
+    let isAtEvent: Bool = text.isStatus || playback.animation?.progress ?? 0 == 0
+    if !isCovered, isUrgent || isAtEvent && text.isDue(after: readingTime) {
       let commentary: CommentaryDrawing = commentary
       let words: RunStatusFormatter? = commentary.scene.runStatus(after: text.news)
       text.show(
         words?.headlines ?? playback.headline?.sentences ?? commentary.pausedHeadlineTexts,
-        words?.details?.map { [$0] } ?? commentary.usualWaitingLineSentences, of: words?.status,
-        after: isUrgent ? .seconds(0) : readingTime)
-      if hasEcho, words != nil { text.hideBehindEcho() }
+        words?.details?.map { [$0] } ?? commentary.usualWaitingLineSentences, of: words?.status)
+      if hasEcho, text.isStatus { text.hideBehindEcho() }
     }
     playback.text = text
     lengthenAnimationToEndOfRound()
   }
 
-  /// A round must not end before the sentence of the last one has been read, or its own would be missed.
+  /// A round must not end before the text has been read, or its sentence would come late or be missed.
   private mutating func lengthenAnimationToEndOfRound() {
     guard let animation = playback.animation, animation.progress == 0, let text = playback.text,
-      text.status == nil, let end = playback.headline?.endOfNextRound,
+      !text.isStatus, let end = playback.headline?.endOfNextRound,
       end <= animation.firstStep + animation.eventTimes.count
     else { return }
-    let remainder: Int = readingTime.microseconds - text.headline.microseconds
+    let remainder: Int = readingTime.microseconds - text.microseconds
     playback.animation?.leastMicroseconds = remainder
   }
 }

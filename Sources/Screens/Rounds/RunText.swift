@@ -2,29 +2,22 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The two lines below the picture of a run, each of which stays long enough to be read.
+/// The two lines below the picture of a run, which stay together long enough to be read.
 struct RunText: Sendable {
-  /// The wordings of one line, longest first, and the wall time for which it has been shown.
-  struct Line<Wording: Equatable & Sendable>: Sendable {
-    private(set) var wordings: [Wording] = []
-    fileprivate(set) var microseconds: Int = 0
-
-    fileprivate mutating func show(_ new: [Wording]) {
-      if new != wordings { self = Line(wordings: new) }
-    }
-  }
-
-  private(set) var headline: Line<String> = Line()
-  /// Each wording is divided where a further row should start.
-  private(set) var details: Line<[String]> = Line()
-  /// The claims of the two lines; nil while they report rounds and waits instead.
-  private(set) var status: RunStatus?
-  var news: RunStatus.NewsPosition
-  /// The step that the text has last been compared with.
+  /// The wordings of the bold line, longest first.
+  private(set) var headlines: [String] = []
+  /// The wordings of the second line, each divided where a further row should start.
+  private(set) var details: [[String]] = []
+  /// Whether the lines give the cluster's status, instead of a round and a wait.
+  private(set) var isStatus: Bool = false
+  private(set) var news: RunStatus.NewsPosition
+  /// The wall time for which the lines have been on the screen.
+  private(set) var microseconds: Int = 0
+  /// The step up to which the run has been checked for urgent events.
   var checkedStep: Int
-  /// Whether both lines say what is true at that step.
-  private var isCurrent: Bool = false
-  /// Whether only time has passed since then; anything that the user does is answered at once.
+  /// The step that the lines are about; nil if they are to be replaced as soon as possible.
+  private var step: Int?
+  /// Whether only time has passed since the last check; what the user does is answered at once.
   var hasOnlyAged: Bool = false
 
   init(at step: Int) {
@@ -33,46 +26,27 @@ struct RunText: Sendable {
   }
 
   mutating func age(by time: Duration) {
-    headline.microseconds += time.microseconds
-    details.microseconds += time.microseconds
+    microseconds += time.microseconds
     hasOnlyAged = true
   }
 
-  /// Returns whether a line has been read, and may be out of date at this step.
-  func mayChange(at step: Int, after readingTime: Duration) -> Bool {
-    let age: Int =
-      status == nil
-      ? max(headline.microseconds, details.microseconds)
-      : min(headline.microseconds, details.microseconds)
-    return age >= readingTime.microseconds && (step != checkedStep || !isCurrent)
+  /// Returns whether the lines have been read, and the run has moved on.
+  func isDue(after readingTime: Duration) -> Bool {
+    step == nil || step != checkedStep && microseconds >= readingTime.microseconds
   }
 
-  /// Notes that the run has reached a step, while the lines stay as they are.
-  mutating func pass(_ step: Int) {
-    isCurrent = isCurrent && step == checkedStep
-    checkedStep = step
+  mutating func show(_ newHeadlines: [String], _ newDetails: [[String]], of status: RunStatus?) {
+    if step == nil || newHeadlines != headlines || newDetails != details { microseconds = 0 }
+    headlines = newHeadlines
+    details = newDetails
+    isStatus = status != nil
+    news = status?.newsPosition ?? RunStatus.NewsPosition(after: checkedStep)
+    step = checkedStep
   }
 
-  /// Replaces the lines that have been read; those of a status belong together.
-  mutating func show(
-    _ newHeadline: [String], _ newDetails: [[String]], of newStatus: RunStatus?,
-    after readingTime: Duration
-  ) {
-    let isHeadlineRead: Bool = headline.microseconds >= readingTime.microseconds
-    let areDetailsRead: Bool = details.microseconds >= readingTime.microseconds
-    isCurrent = isHeadlineRead && areDetailsRead
-    guard isCurrent || status == nil && newStatus == nil else { return }
-    if isHeadlineRead { headline.show(newHeadline) }
-    if areDetailsRead { details.show(newDetails) }
-    status = newStatus
-    news = newStatus?.newsPosition ?? RunStatus.NewsPosition(after: checkedStep)
-  }
-
-  /// Lets the text be replaced as soon as an echo no longer covers it.
+  /// An echo reports the user's command in the text's place, so the text starts afresh after it.
   mutating func hideBehindEcho() {
     news = RunStatus.NewsPosition(after: checkedStep)
-    isCurrent = false
-    headline.microseconds = .max / 2
-    details.microseconds = .max / 2
+    step = nil
   }
 }

@@ -26,6 +26,9 @@ extension RuleCatalogue {
     A test generates this page from the source code. Each example is a sentence that the program shows
     in one of the demos or test scenarios, so its replicas and numbers are those of that run.
 
+    The statements assume 3f + 1 replicas. In a [larger cluster](Reconfiguration.md#cluster-sizes), a quorum takes
+    the place of 2f + 1, and the program shows the statements with that cluster's numbers.
+
     ## How to read an entry
 
     Each entry starts with the rule's name, its source and what it protects. Use the name in commands,

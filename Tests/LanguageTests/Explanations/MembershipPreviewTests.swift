@@ -10,7 +10,7 @@ import Testing
   {
     var world = World(Configuration(scheme: .ideal))
     let removal = world.membershipChange(toggling: ReplicaID(3))
-    #expect(world.describeEffect(of: removal).hasPrefix("will be rejected: the minimum is 4"))
+    #expect(world.describeEffect(of: removal).hasPrefix("not allowed: the minimum is 4"))
     _ = try world.perform(.rule(.leastMembers, isOn: false))
     #expect(world.describeEffect(of: removal) == "replicas 4 -> 3, f 1 -> 0, quorum 3 -> 2")
   }

@@ -33,11 +33,11 @@ import Testing
     Situation(
       "a crashed primary, and nobody suspects it",
       ["crash R0", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: R0, the primary of view 0, has crashed. No view-change timer is running, because R1, R2 and R3 do not have the request. alice's retry timer is set for 1.032574 s"
+      "alice/1 is waiting: R0, the primary of view 0, has crashed. No view-change timer is running, because R1, R2 and R3 do not have the request. alice's retry timer is set for 1.03 s"
     ),
     Situation(
       "a crashed primary, and timers run", ["crash R0", "request alice put x 1", "run 1200ms"],
-      "alice/1 is waiting: R0, the primary of view 0, has crashed. R1's view-change timer is set for 3.159173 s"
+      "alice/1 is waiting: R0, the primary of view 0, has crashed. R1's view-change timer is set for 3.16 s"
     ),
     Situation(
       "a VIEW-CHANGE is held, and R3 is crashed",
@@ -49,7 +49,7 @@ import Testing
     ),
     Situation(
       "a silent primary", ["silence R0", "request alice put x 1", "run 1200ms"],
-      "alice/1 is waiting: R0, the primary of view 0, is silent. R3's view-change timer is set for 3.115122 s"
+      "alice/1 is waiting: R0, the primary of view 0, is silent. R3's view-change timer is set for 3.12 s"
     ),
     Situation(
       "the client is cut off", ["cut alice>*", "request alice put x 1", "run 500ms"],
@@ -66,7 +66,7 @@ import Testing
     ),
     Situation(
       "two of four are crashed", ["crash R2", "crash R3", "request alice put x 1", "run 500ms"],
-      "alice/1 is waiting: R0 has 1 of 2 required PREPAREs for seq 1. R2 has crashed. R3 has crashed. R1's view-change timer is set for 2.186599 s"
+      "alice/1 is waiting: R0 has 1 of 2 required PREPAREs for seq 1. R2 has crashed. R3 has crashed. R1's view-change timer is set for 2.19 s"
     ),
     Situation(
       "a partition into two halves",
@@ -79,7 +79,7 @@ import Testing
         "equivocate R0 alice/1>R1,R2 bob/1>R3", "request alice append x a",
         "request bob append x b", "run 400ms",
       ],
-      "alice/1 is waiting: R1 has 2 of 3 required COMMITs for seq 1. R0 equivocates. R3 has accepted a different request for seq 1. R1's view-change timer is set for 2.125816 s"
+      "alice/1 is waiting: R1 has 2 of 3 required COMMITs for seq 1. R0 equivocates. R3 has accepted a different request for seq 1. R1's view-change timer is set for 2.13 s"
     ),
     Situation(
       "a gap",
@@ -88,7 +88,7 @@ import Testing
         "forge R0>R1 PRE-PREPARE v0 n3 alice/1", "forge R0>R2 PRE-PREPARE v0 n3 alice/1",
         "forge R0>R3 PRE-PREPARE v0 n3 alice/1", "run 500ms",
       ],
-      "alice/1 is waiting: R1 has committed seq 3 but must execute seq 1 first. R0 is silent. R1's view-change timer is set for 2.326599 s"
+      "alice/1 is waiting: R1 has committed seq 3 but must execute seq 1 first. R0 is silent. R1's view-change timer is set for 2.33 s"
     ),
     Situation(
       "the window is full, since CHECKPOINTs are lost", world: "K=2 L=2 W=2",
@@ -98,7 +98,7 @@ import Testing
         "drop CHECKPOINT R2>R0",
         "run 100ms", "request alice put x 3", "run 100ms",
       ],
-      "alice/3 is waiting: seq 3 is above R0's high watermark (H = 2). R0 has 1 of 3 required CHECKPOINTs for seq 2. R1's CHECKPOINT is lost. R0's resend timer is set for 2.248213 s. R2's CHECKPOINT is lost. R3 has crashed"
+      "alice/3 is waiting: seq 3 is above R0's high watermark (H = 2). R0 has 1 of 3 required CHECKPOINTs for seq 2. R1's CHECKPOINT is lost. R0's resend timer is set for 2.25 s. R2's CHECKPOINT is lost. R3 has crashed"
     ),
     Situation(
       "flow control", world: "W=1 clients=3",

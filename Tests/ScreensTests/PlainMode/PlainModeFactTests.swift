@@ -107,7 +107,7 @@ import Testing
     #expect(session.driver.model.world.clients[0].queue.count == 1)
     #expect(
       output == [
-        "step 2, 0.00 s: alice will ask to append \"b\" to x once its previous request is answered."
+        "step 2, 0.00 s: alice queues a request to append \"b\" to x behind its previous one."
       ])
   }
 

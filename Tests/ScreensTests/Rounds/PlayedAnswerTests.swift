@@ -72,7 +72,7 @@ import Testing
     for (index, outcome) in outcomes.enumerated() {
       driver.command("play-answer \(index + 1)")
       driver.expect("What if ")
-      #expect(outcome != nil && driver.model.presentation.answer?.outcome.paragraphs == outcome)
+      #expect(outcome != nil && driver.model.presentation.answer?.outcome.sentences == outcome)
     }
     #expect(driver.model.history.stepCount == stepCount)
     driver.command("play-answer 9")

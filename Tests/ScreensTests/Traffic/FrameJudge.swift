@@ -16,7 +16,7 @@ struct FrameJudge {
   private static let wordsOfWait = [
     "has no result", "waits for a result", " for view ", " for ballot ", "regular change",
     "as the new",
-    "fetches the state", "state transfer",
+    "fetches the state", "state transfer", "learns of",
   ]
 
   mutating func problems(in driver: ScreenDriver) -> [String] {

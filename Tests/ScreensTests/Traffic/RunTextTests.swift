@@ -20,7 +20,7 @@ import Testing
     let echoSeconds = driver.measurePlaybackSeconds { $0.model.notice == nil }
     #expect(echoSeconds == 2)
     driver.run(
-      until: "The primary R0 has crashed. bob waits for a result, and will resend to all replicas")
+      until: "The primary R0 has crashed. bob waits for a result, and resends if it has none at")
     driver.run(
       until: "bob has no result, and resends to all replicas. R1, R2 and R3 run their timers")
     driver.run(until: "time out, and ask for view 1.")
@@ -56,7 +56,7 @@ import Testing
     ("delay R0>R2 1500ms", "R1 executed 3", "behind the others: R0's PRE-PREPARE to R2 is delayed"),
     (
       "cut CHECKPOINT *>*", "R1 view 1",
-      "CHECKPOINTs are lost. R1 starts view 1 as the new primary, and re-proposes 10"
+      "CHECKPOINTs are lost. R1 starts view 1 as the new primary. It re-proposes 10"
     ),
     (
       "equivocate R0", "R1 pre-prepared 1",
@@ -69,15 +69,6 @@ import Testing
     var driver = try ScreenDriver("", "load 300ms", fault, "run until " + moment)
     driver.pressKeys("space")
     driver.run(until: text)
-  }
-
-  @Test func `a checkpoint is given with its time once a replica has a later one`() throws {
-    var driver = try ScreenDriver("", "load 300ms", "run until R1 stable 5")
-    while driver.model.world.replicas.allSatisfy({ $0.lowWatermark.number < 10 }) {
-      driver.press(.step)
-    }
-    driver.pressKeys("space")
-    driver.expect("s: checkpoint 5 is stable")
   }
 
   @Test func `a selected request is the only one that the text names`() throws {

@@ -24,11 +24,12 @@ import Testing
   }
 
   @Test(arguments: [
-    ("", "crash R0", "R1 has sent the NEW-VIEW"), ("", "crash R0", "the backups have timed out"),
+    ("", "crash R0", "R1 has sent the NEW-VIEW"),
+    ("", "crash R0", "the backups have sent their VIEW-CHANGEs"),
     ("protocol=vr", "crash R0", "R1 has sent the START-VIEW"),
     ("protocol=paxos", "crash R0", "R1 has sent its PREPARE"),
     ("n=7", "crash R0; crash R1", "R2 has sent the NEW-VIEW"),
-    ("", "cut R0<>*", "the backups have timed out"),
+    ("", "cut R0<>*", "the backups have sent their VIEW-CHANGEs"),
     ("", "run 1s; crash R0", "R1 has sent the NEW-VIEW"),
     ("", "cut REPLY *>alice", "alice has resent the request"),
     ("", "cut REPLY *>alice; run 500ms", "R1 has prepared B"),

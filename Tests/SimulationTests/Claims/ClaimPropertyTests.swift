@@ -6,7 +6,9 @@ import Simulation
 import Testing
 
 @Suite struct `Every claim is a fact of its run` {
-  private func name(of claim: Any) -> String { Mirror(reflecting: claim).children.first?.label ?? "\(claim)" }
+  private func name(of claim: Any) -> String {
+    Mirror(reflecting: claim).children.first?.label ?? "\(claim)"
+  }
 
   @Test func `in an outcome, which has one subject and fits into four rows`() throws {
     var counts: [String: Int] = [:]
@@ -34,7 +36,8 @@ import Testing
       if !problems.isEmpty { fail("\(problems): \(run)\n\(caption)", seed) }
       if Sweep.isExtended { print("CAPTION \(run)\n   \(caption)") }
     }
-    expectTested(["result", "leftWaiting", "faults", "obstacle", "defence", "timeouts", "takeover"], counts)
+    expectTested(
+      ["result", "leftWaiting", "faults", "obstacle", "defence", "timeouts", "takeover"], counts)
   }
 
   @Test func `in the text of a running cluster, whose news never returns`() throws {
@@ -53,17 +56,23 @@ import Testing
         }
         log.update(from: history)
         let world = history.world
-        let diagnosis = Diagnosis(world.oldestOpenRequest.map { .request($0.name) } ?? .overview, of: world)
-        let status = RunStatus(of: world, log, diagnosis, focus: log.focus(in: world), after: position)
+        let diagnosis = Diagnosis(
+          world.oldestOpenRequest.map { .request($0.name) } ?? .overview, of: world)
+        let status = RunStatus(
+          of: world, log, diagnosis, focus: log.focus(in: world), after: position)
         let next = status.newsPosition
-        if next.isShown, next.step < position.step || next.step == position.step && !position.isShown {
+        if next.isShown,
+          next.step < position.step || next.step == position.step && !position.isShown
+        {
           fail("old news at step \(history.step): \(run)", seed)
         }
         position = next
         let judge = RunClaimJudge(facts: TraceFacts(events, world.settings), world: world)
         for claim in [status.headline] + status.details {
           counts[name(of: claim), default: 0] += 1
-          if !judge.holds(claim) { fail("\(claim) at step \(history.step): \(run)".prefix(400) + " … \(run)", seed) }
+          if !judge.holds(claim) {
+            fail("\(claim) at step \(history.step): \(run)".prefix(400) + " … \(run)", seed)
+          }
         }
       }
     }
@@ -72,7 +81,9 @@ import Testing
 
   private func expectTested(_ names: [String], _ counts: [String: Int]) {
     if Seeds.fromEnvironment != nil { return }
-    if Sweep.isExtended { print(counts.sorted(by: <).map { "\($0.key) \($0.value)" }.joined(separator: ", ")) }
+    if Sweep.isExtended {
+      print(counts.sorted(by: <).map { "\($0.key) \($0.value)" }.joined(separator: ", "))
+    }
     for name in names { #expect(counts[name, default: 0] > 0, "no run has tested: \(name)") }
   }
 }

@@ -17,11 +17,13 @@ extension OutcomeClaimJudge {
     switch manner {
     case .inView(let view):
       return facts.acceptance(of: course.name).map { facts.upTo($0.step).view } == view
-    case .withoutViewChange(let isFurther): return !hasViewChanged && isFurther == (facts.view > View(0))
+    case .withoutViewChange(let isFurther):
+      return !hasViewChanged && isFurther == (facts.view > View(0))
     case .slowerThan(let usual):
       let clean = replay(where: \.isWorkload)
       let names = world.loadInterval == nil ? [course.name] : clean.requests
-      return names.map(clean.latency).contains(usual) && usual < facts.latency(of: course.name) ?? usual
+      return names.map(clean.latency).contains(usual)
+        && usual < facts.latency(of: course.name) ?? usual
     }
   }
 
@@ -49,16 +51,21 @@ extension OutcomeClaimJudge {
   // MARK: Faults
 
   func holds(_ fault: RunFault) -> Bool {
-    guard (fault.commandEvents + [fault.repair].compactMap(\.self)).allSatisfy(facts.events.contains)
+    guard
+      (fault.commandEvents + [fault.repair].compactMap(\.self)).allSatisfy(facts.events.contains)
     else { return false }
-    guard case .crash(let id) = fault.command, let point = fault.crashPoint, let subject else { return true }
+    guard case .crash(let id) = fault.command, let point = fault.crashPoint, let subject else {
+      return true
+    }
     let before = facts.upTo(fault.commandEvents[0].step)
     let proposal = before.proposals(of: subject).first
     switch point {
     case .beforeProposing: return proposal == nil
     case .afterSending(let sending):
       let last = before.sent.filter { $0.sender == .replica(id) }.map(\.message).last {
-        if case .reply(let reply) = $0 { return RequestName(reply.client, reply.timestamp) == subject }
+        if case .reply(let reply) = $0 {
+          return RequestName(reply.client, reply.timestamp) == subject
+        }
         if facts.settings.protocol.viewChangeKinds.contains($0.kind) { return true }
         return $0.kind != .checkpoint && $0.kind != .status && $0.digest == proposal?.digest
           && $0.sequence != nil && $0.sequence == proposal?.sequence
@@ -123,16 +130,20 @@ extension OutcomeClaimJudge {
     case .afterResend(let timeout):
       let resends = subject.map { facts.resends(of: $0.client) } ?? []
       // Timers run up to 5% longer than their timeout.
-      let slack = Duration(microseconds: timeout.microseconds / 20 + 3 * world.configuration.mostLatency.microseconds)
+      let slack = Duration(
+        microseconds: timeout.microseconds / 20 + 3 * world.configuration.mostLatency.microseconds)
       return timeouts.allSatisfy { expiry in
-        resends.contains { ($0.time + timeout...$0.time + timeout + slack).contains(expiry.event.time) }
+        resends.contains {
+          ($0.time + timeout...$0.time + timeout + slack).contains(expiry.event.time)
+        }
       }
     }
   }
 
   func isLongestTimeout(_ timeout: Duration) -> Bool {
     let lengths = facts.events.compactMap { event -> Int? in
-      guard case .timerSet(let node, .viewChange, let due) = event.kind, !facts.byzantine.contains(node)
+      guard case .timerSet(let node, .viewChange, let due) = event.kind,
+        !facts.byzantine.contains(node)
       else { return nil }
       return due.microseconds - event.time.microseconds
     }
@@ -152,7 +163,9 @@ extension OutcomeClaimJudge {
       let reporters = newView.viewChanges.filter {
         $0.preparedDigests.contains { $0.sequence == fate.sequence && $0.digest == fate.digest }
       }.map(\.replica)
-      let isKept = newView.prePrepares.contains { $0.sequence == fate.sequence && $0.digest == fate.digest }
+      let isKept = newView.prePrepares.contains {
+        $0.sequence == fate.sequence && $0.digest == fate.digest
+      }
       return reporters.sorted() == fate.reporters && isKept == (fate.decision == .kept)
     }
   }

@@ -70,8 +70,28 @@ struct OutcomeClaimJudge {
     case .obstacle(let obstacle, let step, let view):
       facts.upTo(step).shows(obstacle, in: history.world(at: step))
         && agreesWithHeader(obstacle, at: step, view)
+    case .behindEarlier(let n):
+      subject.map(facts.proposals)?.contains { $0.sequence ?? n > n } == true
+    case .noneCommits(let digests, let step):
+      !facts.upTo(step).events.contains {
+        guard case .observed(let node, .phase(.committed, _, _, let digest, _)) = $0.kind else {
+          return false
+        }
+        return digests.contains(digest) && !facts.byzantine.contains(node)
+      }
+    case .regularChange(let view):
+      facts.viewRequests.contains { $0.view == view && $0.timer == .rotate }
+    case .leftViewAlone(let ids, let view):
+      view == facts.view && ids.count < world.cluster.weakQuorum
+        && ids.allSatisfy { id in
+          facts.viewRequests.contains {
+            $0.replica == id && $0.view > view && $0.timer == .viewChange
+          }
+        }
     case .quorumNeed(let need): holds(need)
-    case .defence(.otherVotes(let members, let holder, _)): isQuorumOfSubject(members, at: holder)
+    case .defence(.otherVotes(let members, let holder, _)),
+      .defence(.earlierVotes(let members, let holder)):
+      isQuorumOfSubject(members, at: holder)
     // `CauseJudge` checks the other defences, and the chain of a rescue.
     case .defence: true
     case .rescue(let rescue): rescue.answer.name == subject && facts.events.contains(rescue.event)
@@ -83,7 +103,8 @@ struct OutcomeClaimJudge {
       } ?? false
     case .timeouts(let ids, let areAllBackups, let view, let expiry):
       holds(expiry, of: ids, leaving: view)
-        && (!areAllBackups || ids == world.machines.filter { $0 != facts.settings.primary(of: view) })
+        && (!areAllBackups
+          || ids == world.machines.filter { $0 != facts.settings.primary(of: view) })
     case .joins(let ids, let view):
       ids.allSatisfy { id in
         facts.viewRequests.contains { $0.replica == id && $0.view == view && $0.timer == nil }
@@ -99,7 +120,8 @@ struct OutcomeClaimJudge {
     case .newProposal(let digest, let n):
       facts.sent.map(\.message).filter { $0.proposedBatch != nil }.contains { later in
         later.sequence == n && later.view ?? View(0) > View(0)
-          && subject.map(facts.proposals)?.contains { $0.digest == digest && $0.view != later.view } == true
+          && subject.map(facts.proposals)?.contains { $0.digest == digest && $0.view != later.view }
+            == true
       }
 
     case .staleReads(let reads): reads.map(\.event).allSatisfy(facts.events.contains)
@@ -125,13 +147,15 @@ struct OutcomeClaimJudge {
   func isAboutSubject(_ overlap: QuorumOverlap) -> Bool {
     guard violations.isEmpty else { return violations.contains { $0.sequence == overlap.sequence } }
     return (subject.map(facts.proposals) ?? []).contains {
-      $0.sequence == overlap.sequence && [overlap.first.digest, overlap.second.digest].contains($0.digest)
+      $0.sequence == overlap.sequence
+        && [overlap.first.digest, overlap.second.digest].contains($0.digest)
     }
   }
 
   /// Returns the crashes during the subject's wait that a sentence omits, although they double the longest wait.
   func omittedCrashes(from claims: [OutcomeClaim]) -> [Command] {
-    guard let subject, let latency = facts.latency(of: subject), let sending = facts.sending(of: subject),
+    guard let subject, let latency = facts.latency(of: subject),
+      let sending = facts.sending(of: subject),
       latency > .seconds(1), violations.isEmpty
     else { return [] }
     var named: [Command] = []
@@ -141,14 +165,18 @@ struct OutcomeClaimJudge {
         !named.contains(.crash(id))
       else { return nil }
       let other = replay { ![.crash(id), .restart(id), .restartEmpty(id)].contains($0) }
-      let waits = other.requests.filter { other.sending(of: $0)?.time ?? .start <= sending.time + latency }
-        .map { other.latency(of: $0) ?? latency }
+      let waits = other.requests.filter {
+        other.sending(of: $0)?.time ?? .start <= sending.time + latency
+      }
+      .map { other.latency(of: $0) ?? latency }
       return waits.allSatisfy { $0.doubled(1) < latency } ? .crash(id) : nil
     }
   }
 
   var violations: [Violation] {
-    facts.events.compactMap { if case .violation(let violation) = $0.kind { violation } else { nil } }
+    facts.events.compactMap {
+      if case .violation(let violation) = $0.kind { violation } else { nil }
+    }
   }
 
   var hasViewChanged: Bool { facts.viewStarts.contains { $0.event.step > startStep } }

@@ -11,21 +11,26 @@ struct RunClaimJudge {
     switch claim {
     case .serving(let view): return view == facts.view && longestWait <= usualLatency
     case .noneOverdue(let interval):
-      return facts.commands.contains(.load(interval)) && longestWait <= usualLatency
+      return facts.commands.contains(.load(every: interval)) && longestWait <= usualLatency
     case .slowResults(let hasResend): return holdsSlowResults(hasResend: hasResend)
     case .linkFaults(let commands): return commands.allSatisfy(facts.commands.contains)
     case .lag(let id, let count, _):
-      return world.machines.contains { facts.lastExecuted(by: $0).number == facts.lastExecuted(by: id).number + count }
+      return world.machines.contains {
+        facts.lastExecuted(by: $0).number == facts.lastExecuted(by: id).number + count
+      }
         || facts.commands.contains(.restartEmpty(id))
 
     case .command(let events): return events.allSatisfy(facts.events.contains)
     case .rejection(let id, let kind, let sender, let rule):
       return facts.events.contains {
-        guard case .receive(_, let message, sender, .replica(id), let result) = $0.kind else { return false }
+        guard case .receive(_, let message, sender, .replica(id), let result) = $0.kind else {
+          return false
+        }
         return message.kind == kind && result.rule == rule && result.verdict != .accepted
       }
     case .checkpoint(let checkpoint): return holds(checkpoint)
-    case .viewStart(let id, let view): return id == facts.settings.primary(of: view) && hasEntered(id, view)
+    case .viewStart(let id, let view):
+      return id == facts.settings.primary(of: view) && hasEntered(id, view)
     case .lateEntry(let id, let view, let wasPrimary):
       return id != facts.settings.primary(of: view) && hasEntered(id, view) && view == facts.view
         && wasPrimary == (id == facts.settings.primary(of: View(view.number - 1)))
@@ -34,10 +39,14 @@ struct RunClaimJudge {
         if case .observed(.replica(id), .transferred(n, _)) = $0.kind { true } else { false }
       }
 
-    case .overdue: return longestWait > usualLatency || facts.commands.contains(where: \.isFault) && !facts.waiting.isEmpty
+    case .overdue:
+      return longestWait > usualLatency
+        || facts.commands.contains(where: \.isFault) && !facts.waiting.isEmpty
     case .cause(let wait):
       return !facts.waiting.isEmpty
-        && wait.causes.allSatisfy { if case .down(let id) = $0.fact { facts.crashed.contains(id) } else { true } }
+        && wait.causes.allSatisfy {
+          if case .down(let id) = $0.fact { facts.crashed.contains(id) } else { true }
+        }
     case .conflict(let conflict): return holds(conflict)
     case .obstacle(let obstacle): return facts.shows(obstacle, in: world)
     case .waits(let client, let time):
@@ -45,16 +54,22 @@ struct RunClaimJudge {
         && (time == nil || facts.lastStart(of: .retry, at: .client(client))?.due == time)
     case .resent(let client, _): return resendCount(of: client) ?? 0 > 0
     case .timersRun(let ids):
-      return ids.allSatisfy { facts.lastStart(of: .viewChange, at: .replica($0))?.due ?? .start >= world.now }
-    case .fetchingState(let id, let n): return facts.lastExecuted(by: id) < n || facts.byzantine.contains(.replica(id))
+      return ids.allSatisfy {
+        facts.lastStart(of: .viewChange, at: .replica($0))?.due ?? .start >= world.now
+      }
+    case .fetchingState(let id, let n):
+      return facts.lastExecuted(by: id) < n || facts.byzantine.contains(.replica(id))
 
     case .viewChange(let change): return holds(change)
     case .unresolvedConflict(let conflict):
-      return holds(conflict) && world.correctReplicas.allSatisfy { facts.lastExecuted(by: $0) < conflict.sequence }
+      return holds(conflict)
+        && world.correctReplicas.allSatisfy { facts.lastExecuted(by: $0) < conflict.sequence }
     case .votes(let id, let view, let count, let needed):
-      let senders = facts.held(by: id).filter { $0.kind == .viewChange && $0.view == view }.map(\.author)
+      let senders = facts.held(by: id).filter { $0.kind == .viewChange && $0.view == view }.map(
+        \.author)
       // A replica keeps only the latest VIEW-CHANGE of each sender, and none of the others' after a restart.
-      let hasDiscarded = facts.viewRequests.contains { $0.view > view } || facts.commands.contains(.restart(id))
+      let hasDiscarded =
+        facts.viewRequests.contains { $0.view > view } || facts.commands.contains(.restart(id))
       return needed == world.cluster.quorum && (count == Set(senders).count || hasDiscarded)
     case .resolvedConflict(let conflict, let view, let kept):
       let chosen = reproposals(in: view).first { $0.sequence == conflict.sequence }?.digest
@@ -65,11 +80,13 @@ struct RunClaimJudge {
 
   /// Five messages lead from a request to its result.
   private var usualLatency: Int {
-    5 * world.configuration.mostLatency.microseconds + world.configuration.maxPrepareDelay.microseconds
+    5 * world.configuration.mostLatency.microseconds
+      + world.configuration.maxPrepareDelay.microseconds
   }
 
   private var longestWait: Int {
-    facts.waiting.first.flatMap(facts.sending).map { world.now.microseconds - $0.time.microseconds } ?? 0
+    facts.waiting.first.flatMap(facts.sending).map { world.now.microseconds - $0.time.microseconds }
+      ?? 0
   }
 
   /// Returns how often a client has resent the request that it waits for; nil if it waits for none.
@@ -80,15 +97,21 @@ struct RunClaimJudge {
   }
 
   private func holdsSlowResults(hasResend: Bool) -> Bool {
-    let last = facts.requests.max { facts.acceptance(of: $0)?.step ?? 0 < facts.acceptance(of: $1)?.step ?? 0 }
-    guard let last, let start = facts.sending(of: last), let latency = facts.latency(of: last) else { return false }
+    let last = facts.requests.max {
+      facts.acceptance(of: $0)?.step ?? 0 < facts.acceptance(of: $1)?.step ?? 0
+    }
+    guard let last, let start = facts.sending(of: last), let latency = facts.latency(of: last)
+    else { return false }
     let resends = world.clients.flatMap { facts.resends(of: $0.id) }
-    return latency.microseconds > usualLatency && hasResend == resends.contains { $0.step > start.step }
+    return latency.microseconds > usualLatency
+      && hasResend == resends.contains { $0.step > start.step }
       && !facts.viewRequests.contains { $0.event.step > start.step }
   }
 
   private func hasEntered(_ id: ReplicaID, _ view: View) -> Bool {
-    facts.events.contains { if case .observed(.replica(id), .view(view, true, _)) = $0.kind { true } else { false } }
+    facts.events.contains {
+      if case .observed(.replica(id), .view(view, true, _)) = $0.kind { true } else { false }
+    }
   }
 
   private func holds(_ checkpoint: RunClaim.Checkpoint) -> Bool {
@@ -99,13 +122,15 @@ struct RunClaimJudge {
       }
     }
     return holders.count >= world.cluster.quorum
-      && (checkpoint.discarded == nil || (checkpoint.discarders ?? world.correctReplicas).allSatisfy(holders.contains))
+      && (checkpoint.discarded == nil
+        || (checkpoint.discarders ?? world.correctReplicas).allSatisfy(holders.contains))
   }
 
   private func holds(_ conflict: RunClaim.Conflict) -> Bool {
-    let proposed = facts.sent.filter { $0.sender == .replica(conflict.primary) }.map(\.message).filter {
-      $0.kind == .prePrepare && $0.view == conflict.view && $0.sequence == conflict.sequence
-    }
+    let proposed = facts.sent.filter { $0.sender == .replica(conflict.primary) }.map(\.message)
+      .filter {
+        $0.kind == .prePrepare && $0.view == conflict.view && $0.sequence == conflict.sequence
+      }
     return conflict.digests.count > 1 && Set(proposed.compactMap(\.digest)) == Set(conflict.digests)
   }
 

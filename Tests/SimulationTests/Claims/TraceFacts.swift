@@ -57,7 +57,11 @@ struct TraceFacts {
 
   var sent: [(event: TraceEvent, message: Message, sender: Principal)] {
     events.compactMap {
-      if case .send(_, let message, let sender, _, _) = $0.kind { ($0, message, sender) } else { nil }
+      if case .send(_, let message, let sender, _, _) = $0.kind {
+        ($0, message, sender)
+      } else {
+        nil
+      }
     }
   }
 
@@ -74,7 +78,8 @@ struct TraceFacts {
       switch $0.kind {
       case .receive(_, let message, _, .replica(id), let result) where result.verdict != .refused:
         message
-      case .send(_, let message, .replica(id), _, _), .drop(_, let message, .replica(id), _, .withheld):
+      case .send(_, let message, .replica(id), _, _),
+        .drop(_, let message, .replica(id), _, .withheld):
         message
       default: nil
       }
@@ -105,7 +110,8 @@ struct TraceFacts {
   func lastExecuted(by id: ReplicaID) -> SequenceNumber {
     events.reduce(.zero) { last, event in
       switch event.kind {
-      case .observed(.replica(id), .executedBatch(let n, _)), .observed(.replica(id), .transferred(let n, _)):
+      case .observed(.replica(id), .executedBatch(let n, _)),
+        .observed(.replica(id), .transferred(let n, _)):
         n
       default: last
       }
@@ -137,13 +143,17 @@ struct TraceFacts {
     var expiry: (step: Int, timer: TimerName)?
     return events.compactMap { event in
       if case .timerFired(_, let timer) = event.kind { expiry = (event.step, timer) }
-      guard case .observed(.replica(let id), .view(let view, false, _)) = event.kind else { return nil }
+      guard case .observed(.replica(let id), .view(let view, false, _)) = event.kind else {
+        return nil
+      }
       return (id, view, expiry?.step == event.step ? expiry?.timer : nil, event)
     }
   }
 
   /// Returns the last setting of a timer before a step.
-  func lastStart(of timer: TimerName, at node: Principal, before step: Int = .max) -> (time: Instant, due: Instant)? {
+  func lastStart(of timer: TimerName, at node: Principal, before step: Int = .max) -> (
+    time: Instant, due: Instant
+  )? {
     for event in events.reversed() where event.step < step {
       if case .timerSet(node, timer, let due) = event.kind { return (event.time, due) }
     }

@@ -36,14 +36,14 @@ struct VariedRun: CustomStringConvertible {
     for repair in repairs {
       give("run \(random.randomElement(of: [500, 1_500, 5_000]))ms; \(repair)")
     }
-    if !isLoaded, !history.world.hasWaitingRequest(of: nil) { give("request bob append x c") }
+    if !isLoaded, history.world.oldestOpenRequest == nil { give("request bob append x c") }
   }
 
   var description: String { lines.joined(separator: "; ") }
 
   private mutating func moment() -> String {
     let id = random.randomElement(of: history.world.machines)
-    let n = history.world.lastExecutedByCluster.next.number
+    let n = history.world.lastExecuted(of: id).next.number
     let phase = random.randomElement(of: ["pre-prepared", "prepared", "committed", "executed"])
     return "run until \(id) \(phase) \(n) within 2s"
   }
@@ -57,9 +57,11 @@ struct VariedRun: CustomStringConvertible {
       ("crash \(id)", "restart \(id)"), ("crash \(id)", "restart \(id)"),
       ("crash \(id)", "restart \(id) amnesia"), ("silence \(id)", "honest \(id)"),
       ("equivocate \(id)", "honest \(id)"), ("equivocate R0 votes", "honest R0"),
-      ("misbehave R0 censor alice", "honest R0"), ("misbehave \(id) lie-to-clients", "honest \(id)"),
+      ("misbehave R0 censor alice", "honest R0"),
+      ("misbehave \(id) lie-to-clients", "honest \(id)"),
       ("fire \(id) view-change", "heal"), ("end-view", "heal"), ("cut \(id)<>*", "heal"),
-      ("cut \(id)<>\(other)", "heal"), ("cut \(kind) *>* v0", "heal"), ("cut \(kind) *>\(id)", "heal"),
+      ("cut \(id)<>\(other)", "heal"), ("cut \(kind) *>* v0", "heal"),
+      ("cut \(kind) *>\(id)", "heal"),
       ("delay \(id)>* 500ms", "heal"), ("delay \(id)>* 3s", "heal"), ("lose *>* 15%", "heal"),
       ("partition R0 R1 alice | R2 R3 bob", "heal"),
     ])

@@ -173,5 +173,4 @@ struct OutcomeJudge {
     default: false
     }
   }
-
-  }
+}

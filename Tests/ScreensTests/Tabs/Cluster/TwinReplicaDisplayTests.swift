@@ -1,6 +1,7 @@
 import Cells
 import Evidence
 import Explanations
+import Language
 import PBFT
 import Simulation
 import Testing
@@ -163,7 +164,7 @@ import Testing
       guard !rejectingReplicas.isEmpty else { continue }
       driver.press(.character("V"))
       driver.model.tabs[ViewChangeTab.self].view = View(1)
-      let names = rejectingReplicas.sorted().map(\.description).joined(separator: " ")
+      let names = rejectingReplicas.sorted().joinedAsList()
       #expect(driver.render(160, 45).text.contains("rejected by \(names)"), "step \(step)")
     }
     #expect(rejectingReplicas.count == 3)

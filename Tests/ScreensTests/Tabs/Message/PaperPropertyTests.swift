@@ -212,7 +212,8 @@ private struct CheckedRun {
         }
         let key = Proposal(view: proposal.view, sequence: n, digest: proposal.digest)
         let reporters = reports[key, default: []].filter { !world.countsAsFaulty($0) }
-        let isCommitted = reporters.count >= predicates.cluster.weakQuorum
+        let isCommitted =
+          reporters.count >= predicates.cluster.replicaCount - predicates.cluster.quorum + 1
         if predicates.committed == (isCommitted ? .fails : .holds) {
           fail("committed differs from the reports of \(reporters): \(context)", seed)
         }
