@@ -91,7 +91,7 @@ import Testing
   @Test func `the reasons of an outcome repeat no sentence`() throws {
     var program = try exercise(22)
     program.type("2fOy")
-    #expect(program.words.ranges(of: "alone would also change the view").count == 1)
+    #expect(program.words.ranges(of: "alone").count == 1)
   }
 
   @Test func `Ctrl-X counts once`() throws {

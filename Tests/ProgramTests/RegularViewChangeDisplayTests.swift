@@ -36,13 +36,13 @@ import TmuxSupport
   }
 
   @Test(arguments: [
-    ("crash R3", "are a quorum of 3. A regular view change leads to view 1."),
-    ("step", "in view 0. A regular view change leads to view 1."),
-    ("crash R1", "makes it R1's turn as primary. R1 is down. The backups time out"),
-    ("crash R0", "the backups time out 2 s later. A regular view change leads to view 2."),
+    ("crash R3", "and a regular view change then leads to view 1. R3 is down."),
+    ("step", "in view 0, and a regular view change then leads to view 1."),
+    ("crash R1", "and the cluster then moves to view 2. R1 is down."),
+    ("crash R0", "in view 1. The primary R0 crashes before proposing A. alice resends"),
     (
       "end-view",
-      "by hand. R1 takes over with 3 VIEW-CHANGEs. A regular view change leads to view 2."
+      "by hand. R1 takes over with 3 VIEW-CHANGEs."
     ),
     ("load 300ms; run 2400ms", "in view 1. At 2.32 s, R0 starts a regular view change.\n"),
   ])
@@ -81,7 +81,7 @@ import TmuxSupport
     #expect(try folder.open("session.pbft").model.world.stateHash == program.model.world.stateHash)
     var lecture = try folder.open("own-lecture.pbft")
     lecture.present()
-    #expect(try #require(lecture.caption).contains("A regular view change"))
+    #expect(try #require(lecture.caption).contains("then moves to view 2"))
   }
 
   @Test func `the rotation timer survives an undo`() throws {

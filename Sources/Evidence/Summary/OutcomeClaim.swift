@@ -29,7 +29,7 @@ package indirect enum OutcomeClaim: Sendable {
   case earlierViolation(Violation)
 
   // What else the run leaves behind
-  case laterView(View)
+  case laterView(View, isRegular: Bool)
   case unfinishedViewChange(View)
   case stateTransfer(Principal, checkpoint: SequenceNumber, at: Instant)
   case catchUp([Principal], by: Instant)
@@ -61,7 +61,7 @@ package indirect enum OutcomeClaim: Sendable {
   /// The votes of the next clause are for this sequence number, which is below the subject's.
   case behindEarlier(SequenceNumber)
   /// An equivocation leaves each of these requests without a quorum of COMMITs, up to this step.
-  case noneCommits([Digest], step: Int)
+  case noneCommits([Digest], SequenceNumber, step: Int)
   /// A regular view change leads to this view, whose primary then fails.
   case regularChange(to: View)
   /// Too few others have followed these replicas into a view change (§4.5.2).

@@ -4,7 +4,7 @@ internal import Simulation
 /// An outcome in at most three sentences about one request, each a list of claims.
 package struct OutcomeSummary: Sendable {
   package internal(set) var result: [OutcomeClaim]
-  /// The faults that have caused the result.
+  /// The faults that have caused the result; in a run that is only about its settings, what those do.
   package internal(set) var faults: [OutcomeClaim] = []
   /// The one step from the faults to the result, or else another request that ends differently.
   package internal(set) var step: [OutcomeClaim] = []

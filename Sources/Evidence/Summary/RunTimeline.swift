@@ -98,7 +98,7 @@ struct RunTimeline: Sendable {
   /// Returns how far a crashed replica had got with the subject; nil if that says nothing.
   func crashPoint(of fault: RunFault) -> RunFault.CrashPoint? {
     guard fault.isCrash, let crash = fault.commandEvents.first, let subject,
-      subject.sendTime <= crash.time
+      subject.sendTime <= crash.time, fault.isAtPrimary || !fault.isAtNextPrimary
     else { return nil }
     if let sending = sendingsBeforeCrash[crash.step] { return .afterSending(sending) }
     let isUnproposed: Bool = proposal?.step ?? .max > crash.step

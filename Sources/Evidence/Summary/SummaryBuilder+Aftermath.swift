@@ -52,7 +52,9 @@ extension SummaryBuilder {
     guard let view = outcome.subject?.view, let last = outcome.progress.viewStarts.last?.view else {
       return nil
     }
-    return last > view ? .laterView(last) : nil
+    guard last > view else { return nil }
+    let hasFailure: Bool = outcome.progress.viewStartsAfterFailure.contains { $0.view > view }
+    return .laterView(last, isRegular: !hasFailure)
   }
 
   private var lastingLags: [OutcomeClaim?] {

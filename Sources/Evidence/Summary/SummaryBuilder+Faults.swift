@@ -18,7 +18,8 @@ extension SummaryBuilder {
     // A fate says whose VIEW-CHANGE is missing, so the links that a set-up has cut add nothing.
     let isFate: Bool = if case .fate? = step.claims.first { true } else { false }
     let acting: [FaultID] = described(among: ids).filter {
-      faults[$0].hasActed && !(isFate && faults[$0].isSetUp && faults[$0].node == nil)
+      (faults[$0].hasActed || faults[$0].onlyCountsAsFaulty)
+        && !(isFate && faults[$0].isSetUp && faults[$0].node == nil)
     }
     var claims: [OutcomeClaim] = faults[shownRules].compactMap(\.disabledRule).uniqued().map {
       .disabledRule($0)
@@ -104,7 +105,7 @@ extension SummaryBuilder {
   }
 
   /// Leaves out what a caption does not describe, and single messages that share the fate of a whole link.
-  private func described(among ids: [FaultID]) -> [FaultID] {
+  func described(among ids: [FaultID]) -> [FaultID] {
     ids.filter { id in faults[id].isDescribed && !faults[ids].contains { $0.covers(faults[id]) } }
   }
 

@@ -19,7 +19,7 @@ extension SummaryBuilder {
     }
     // Settings alone can make a request wait for a timer.
     if let rescue = causes.rescue, rescue.endsWait { return Step(claims: [.rescue(rescue)]) }
-    return Step(claims: causes.actingFaults.isEmpty ? normalCase : [])
+    return Step(claims: described(among: causes.actingFaults).isEmpty ? normalCase : [])
   }
 
   /// The replicas whose own timers have taken them out of a view that goes on.
@@ -36,12 +36,12 @@ extension SummaryBuilder {
     if let finding = kinds.lazy.compactMap({ self.outcome.report[$0] }).first {
       return [.finding(finding)]
     }
-    let isAboutOtherSetting: Bool = outcome.comparison?.withDefaults.world.cluster == world.cluster
-    guard !isAboutOtherSetting, causes.relevantFaults.isEmpty else { return [] }
     let ordered: [RequestCourse] = outcome.report.courses.filter { $0.sequence != nil }
     if (2...4).contains(ordered.count), Set(ordered.map(\.name.client)).count == ordered.count {
       return [.order(ordered.sorted { $0.sequence ?? .zero < $1.sequence ?? .zero })]
     }
+    let isAboutOtherSetting: Bool = outcome.comparison?.withDefaults.world.cluster == world.cluster
+    guard !isAboutOtherSetting, causes.relevantFaults.isEmpty else { return [] }
     return world.cluster.hasEnoughReplicas ? [.clusterSize(world.cluster)] : []
   }
 

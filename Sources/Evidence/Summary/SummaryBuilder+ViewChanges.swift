@@ -67,11 +67,12 @@ extension SummaryBuilder {
     let need: OutcomeClaim? = QuorumNeed(faults[matteringFaults], in: world).map { .quorumNeed($0) }
     if let rejection = rejection(of: decisiveFaults) { return rejection }
     guard let failed, need == nil || !isOneOfSeveral else { return need }
+    let isRegular: Bool = outcome.progress.regularChanges.leadTo(failed.view)
+    let hasStarted: Bool = outcome.progress.viewStarts.contains { $0.view == failed.view }
+    if isRegular, !hasStarted, need == nil { return .regularChange(to: failed.view) }
     switch failed.obstacle {
     // A diagnosis names the next free sequence number, which says nothing about the subject.
-    case nil, .missing(.notProposed, _):
-      let isNewPrimary: Bool = outcome.progress.regularViews.contains(failed.view)
-      return need ?? (isNewPrimary ? .regularChange(to: failed.view) : nil)
+    case nil, .missing(.notProposed, _): return need
     case let obstacle?:
       // What has ended the first view says nothing about the later ones.
       let view: View? = isOneOfSeveral ? failed.view : nil
@@ -85,11 +86,18 @@ extension SummaryBuilder {
       let digests: [Digest] = fault.shares.map(\.digest)
       guard digests.count == 2, digests.contains(where: { $0 == outcome.subject?.digest }),
         let n = fault.proposals.first?.message.sequence,
-        outcome.votes.executions(at: n).allSatisfy({ $0.step > step })
+        !hasCommitted(n, by: step)
       else { continue }
-      return .noneCommits(digests, step: step)
+      return .noneCommits(digests, n, step: step)
     }
     return nil
+  }
+
+  private func hasCommitted(_ n: SequenceNumber, by step: Int) -> Bool {
+    let before: World = history.world(at: step)
+    return before.machines.contains {
+      !before.isFaulty($0) && before.hasReached(.committed, n, at: $0)
+    }
   }
 
   private func timeouts(

@@ -44,16 +44,17 @@ final class SummaryBuilder {
     if !isSubjectAffected, other == nil, !aftermath.isEmpty {
       summary.result.append(aftermath.removeFirst())
     }
-    let comparison: OutcomeClaim? = outcome.comparison.map(OutcomeClaim.comparison)
-    let candidates: [[OutcomeClaim]] = [
-      [other].compactMap(\.self), [comparison].compactMap(\.self), step.claims,
-    ].filter { !$0.isEmpty }
+    let comparison: [OutcomeClaim] = outcome.comparison.map { [.comparison($0)] } ?? []
+    var candidates: [[OutcomeClaim]] = [[other].compactMap(\.self), step.claims, comparison]
+    // Without faults, the settings are the cause, and there is room for the step beside their comparison.
+    if summary.faults.isEmpty, !comparison.isEmpty {
+      summary.faults = candidates.remove(at: 1)
+    } else if !isSubjectAffected {
+      candidates.swapAt(1, 2)
+    }
+    candidates.removeAll(where: \.isEmpty)
     summary.step = candidates.first ?? []
     summary.further = candidates.dropFirst() + (aftermath + remarks).map { [$0] }
-    // A comparison takes the place of the faults if there are none.
-    if summary.faults.isEmpty, other == nil, candidates.count == 2 {
-      summary.faults = summary.further.removeFirst()
-    }
     return summary
   }
 

@@ -185,10 +185,10 @@ package final class DiagnosisFormatter {
         "if you do nothing, \(phrases.lasts) by \((time.microseconds - 1) / 1_000_000) s"
       ]
     case .ends(let ending):
-      let end: String = "\(phrases.ends) at \(formatter.secondsText(ending.time))"
+      let end: String = "\(phrases.ends) at \(ending.time.roundedSecondsText) s"
       if let timeout = ending.timeout {
         return [
-          "if you do nothing, \(timeout.replica) times out at \(formatter.secondsText(timeout.time)), and \(end) in \(formatter.label(ending.view))"
+          "if you do nothing, \(timeout.replica) times out at \(timeout.time.roundedSecondsText) s, and \(end) in \(formatter.label(ending.view))"
         ]
       }
       if case .result = wait.goal, ending.view > diagnosis.clusterView.view {
@@ -196,7 +196,7 @@ package final class DiagnosisFormatter {
       }
       if case .result(let name) = wait.goal, let time = ending.retryTime {
         return [
-          "if you do nothing, \(name.client) resends the request at \(formatter.secondsText(time)) and gets a result at \(formatter.secondsText(ending.time))"
+          "if you do nothing, \(name.client) resends the request at \(time.roundedSecondsText) s and gets a result at \(ending.time.roundedSecondsText) s"
         ]
       }
       return ["if you do nothing, \(end)"]

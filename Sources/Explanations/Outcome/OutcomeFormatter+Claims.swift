@@ -45,7 +45,9 @@ extension OutcomeFormatter {
     case .violation(let violation): clause(on: violation)
     case .earlierViolation(let violation): clause(onEarlier: violation)
 
-    case .laterView(let view): "the cluster then moves to \(formatter.label(view))"
+    case .laterView(let view, isRegular: true):
+      "a regular view change then leads to \(formatter.label(view))"
+    case .laterView(let view, _): "the cluster then moves to \(formatter.label(view))"
     case .unfinishedViewChange(let view): "the change to \(formatter.label(view)) is unfinished"
     case .stateTransfer(let node, let n, let time):
       "\(node) installs the state of checkpoint \(n.number) by state transfer at \(formatter.secondsText(time))"
@@ -82,8 +84,8 @@ extension OutcomeFormatter {
           members: world.members.replicas, wait: outcome.waits.first, formatter: formatter
         ).clause(obstacle)
     case .behindEarlier(let n): "the earlier \(n.label) has to execute first"
-    case .noneCommits(let digests, _):
-      "neither \(digests.map(formatter.name).joinedAsList(with: "nor")) gets enough votes to commit"
+    case .noneCommits(let digests, let n, _):
+      "neither \(digests.map(formatter.name).joinedAsList(with: "nor")) gets enough votes to commit at \(n.label)"
     case .regularChange(let view):
       "a regular view change makes \(world.settings(of: view).primary(of: view)) the primary"
     case .leftViewAlone(let ids, let view):

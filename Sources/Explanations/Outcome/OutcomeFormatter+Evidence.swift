@@ -26,7 +26,9 @@ extension OutcomeFormatter {
     let sections: [[Section]] = [
       section("Also:", further.flatMap(\.self)),
       section("The way out:", wayOut + remedy),
-      order.uniqued().map { self.section(on: $0, causes, replays) },
+      // A command that was given twice may have the same words twice.
+      order.uniqued().map { self.section(on: $0, causes, replays) }
+        .grouped { [$0.heading] + $0.lines }.map { $0[0] },
       causes.fates.map {
         (
           "Requests in the change to \(formatter.label($0.view)):",

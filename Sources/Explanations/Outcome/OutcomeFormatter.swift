@@ -48,7 +48,7 @@ package final class OutcomeFormatter {
         maxFaultCount -= 1
       } else if faults.count > 1 {
         faults = faults.dropLast()
-      } else if !step.isEmpty, !step.contains(where: \.isAboutOtherRequest) {
+      } else if !step.isEmpty, !step.contains(where: \.isEssential) {
         step = step.dropLast()
       } else if !faults.isEmpty {
         faults = []
@@ -102,9 +102,9 @@ package final class OutcomeFormatter {
 
 extension OutcomeClaim {
   /// Such a claim is part of the result, and is never left out.
-  fileprivate var isAboutOtherRequest: Bool {
+  fileprivate var isEssential: Bool {
     switch self {
-    case .otherRequest, .otherIsServed, .laterRequestsSlower: true
+    case .otherRequest, .otherIsServed, .laterRequestsSlower, .comparison: true
     default: false
     }
   }

@@ -39,9 +39,11 @@ extension Model {
     let isCovered: Bool = hasEcho && text.isStatus && !isUserAction
     text.checkedStep = step
     text.hasOnlyAged = false
-    // A round's text changes only with an event, so that its pace is the same without animation.
-    let isAtEvent: Bool = text.isStatus || playback.animation?.progress ?? 0 == 0
-    if !isCovered, isUrgent || isAtEvent && text.isDue(after: readingTime) {
+    // Both lines wait for the end of a round, because each further text would slow the run down.
+    let isWithinRound: Bool =
+      !text.isStatus && playback.headline?.endOfNextRound != nil
+      && playback.headline?.sentences == text.headlines
+    if !isCovered, isUrgent || !isWithinRound && text.isDue(after: readingTime) {
       let commentary: CommentaryDrawing = commentary
       let words: RunStatusFormatter? = commentary.scene.runStatus(after: text.news)
       text.show(

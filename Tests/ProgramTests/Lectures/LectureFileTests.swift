@@ -14,7 +14,7 @@ import Testing
     ("outline week9.pbft", "## Part 3: Only R2 has prepared A"),
     ("outline week9.pbft --html", "<li>Outcome: alice"),
     ("notes week9.pbft --once", "Week 9. Part 1 of 3: My lesson"),
-    ("run week9.pbft --plain", "# Outcome: alice and bob"),
+    ("run week9.pbft --plain", "# Outcome: bob gets a result for B"),
     ("shot week9.pbft --part 2 --stop 1", "Which request"),
     ("shot week9.pbft --part 3", "A keeps seq 1"),
     ("shot week9.pbft --keys space", "Part 2 of 3"),

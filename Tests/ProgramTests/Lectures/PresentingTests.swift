@@ -149,8 +149,8 @@ import TmuxSupport
     #expect(program.enter("parts play 3").contains("# Part 3 of 3: Only R2 has prepared A"))
     #expect(
       program.enter("previous").contains(
-        #/Part 2 of 3.*\n# stop \d+ of \d+: Outcome: alice and bob/#))
-    #expect(program.enter("previous", "outcome").contains("Outcome: alice and bob"))
+        #/Part 2 of 3.*\n# stop \d+ of \d+: Outcome: bob gets/#))
+    #expect(program.enter("previous", "outcome").contains("Outcome: bob gets"))
     #expect(program.enter("", "").contains("# stop 1 of 2: Whose VIEW-CHANGE"))
     #expect(program.enter("").ranges(of: "Outcome: alice gets a result").count == 1)
   }
@@ -256,7 +256,7 @@ extension ProgramInTerminal {
     for (keys, text) in [
       (":open \"\(folder.path)/week9.pbft\"\r", "Part 1 of 3"), ("Jj\r", "Part 2 of 3"),
       (" ", "Which request"),
-      (" ", "The primary R0 equivocates."), ("O", "get their results"),
+      (" ", "The primary R0 equivocates."), ("O", "gets a result for B"),
     ] {
       try terminal.type(keys)
       try await terminal.waitForText(text)
@@ -265,7 +265,7 @@ extension ProgramInTerminal {
     try terminal.restart()
     try terminal.runProgram("resume")
     try await terminal.waitForText("resumed the last session")
-    try await terminal.waitForText("get their results")
+    try await terminal.waitForText("gets a result for B")
     try terminal.type(" ")
     try await terminal.waitForText("Part 3 of 3")
     withExtendedLifetime(folder) {}

@@ -9,7 +9,8 @@ import Testing
     var driver = try ScreenDriver("")
     driver.model.preferences.showsAnimations = true
     driver.type("a")
-    driver.run(until: "No client is waiting")
+    driver.run(until: "none is overdue")
+    _ = driver.measurePlaybackSeconds { $0.model.world.oldestOpenRequest == nil }
     return driver
   }
 

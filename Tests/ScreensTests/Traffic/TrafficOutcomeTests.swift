@@ -23,9 +23,12 @@ import Testing
     ("", "run 1s; delay CHECKPOINT *>* 3s", "waits for R3's CHECKPOINT", "does not delay"),
     ("", "run 1s; cut NEW-VIEW *>*", "affects no message", "only until"),
     ("rotate=2s", "run 1s; cut NEW-VIEW *>*", "left waiting", "affects no message"),
-    ("rotate=2s", "run 1s; crash R3", "3 more view changes follow", "no view change"),
-    ("rotate=2s", "run 1s; cut *>R3", "R3's turn as primary", "abandoned"),
-    ("rotate=1000s", "run 1s; cut NEW-VIEW *>*", "followed only until", "affects no message"),
+    (
+      "rotate=2s", "run 1s; crash R3", "A regular view change makes R3 the primary",
+      "no view change"
+    ),
+    ("rotate=2s", "run 1s; cut *>R3", "makes R3 the primary", "abandoned"),
+    ("rotate=1000s", "run 1s; cut NEW-VIEW *>*", "has met no message yet", "affects no message"),
   ])
   func `an outcome looks as far as its fault needs`(
     settings: String, script: String, stated: String, absent: String
@@ -46,7 +49,7 @@ import Testing
     var driver = try outcome(
       after: "load 300ms; run 1.37s; partition R0 R1 | R2 R3; run 3.3s; heal")
     driver.type("/")
-    driver.expect("bob asks at 1.20 s", "D executed", "new-view")
+    driver.expect("bob sends D at 1.20 s", "D executed", "new-view")
     #expect(
       DiagramDrawing(scene: driver.scene).shownDiagram.depictedPart
         == .wholeRequest(ClientID(1), Timestamp(2)))
@@ -83,7 +86,9 @@ import Testing
 
   @Test func `the votes of a replica that crashes later are credited`() throws {
     let driver = try outcome(after: "request alice append x a; run until R1 prepared 1; crash R3")
-    driver.expect("R3 crashes after sending its COMMITs, but the votes already sent still count")
+    driver.expectPhrases([
+      "R3 crashes after sending its COMMITs. The votes already sent still count"
+    ])
   }
 
   @Test func `a replica that is cut off is cut off from all`() throws {
@@ -94,7 +99,7 @@ import Testing
   @Test func `a fixed timeout below the latency is decided early`() throws {
     let driver = try outcome(
       after: "request alice append x a", settings: "T=50ms latency=60ms without=back-off")
-    driver.expect("alice is left waiting", "Each view ends before its messages arrive")
+    driver.expectPhrases(["alice is left waiting", "Each view ends before its messages arrive"])
     #expect(driver.model.history.step < 10_000)
   }
 

@@ -19,7 +19,7 @@ import Testing
     ),
     (
       "blose new\nO",
-      ["in view 2", "NEW-VIEWs of view 1 from R1 are lost", "View 1 is abandoned too"]
+      ["in view 2", "NEW-VIEWs of view 1 from R1 are lost", "Views 0 and 1 end in timeouts"]
     ),
     (
       "bomi\nO",
@@ -37,12 +37,12 @@ import Testing
     ),
     (
       "bquo\nO",
-      ["Two quorums of 2 need not share a correct replica", "The quorums share only Byzantine R0"]
+      ["two quorums of 2 need not share a correct one", "The quorums share only Byzantine R0"]
     ),
     ("b5\nO", ["5 replicas still tolerate f = 1, with quorums of 4"]),
     (
       "blose che\nO",
-      ["CHECKPOINTs are lost", "every log is full at H = 10", "View changes do not help"]
+      ["CHECKPOINTs are lost", "every log is full at H = 10", "even in view 7"]
     ),
     ("dO", ["after 0.87 s instead of 0.37 s", "waits for R0's PRE-PREPARE"]),
   ])
@@ -58,18 +58,18 @@ import Testing
       "", "cO",
       [
         "after 3.59 s, in view 1",
-        "The primary R0 crashes before proposing A. alice resends after 1 s, and the backups time out 2 s later.",
+        "The primary R0 crashes before proposing A. alice resends after 1 s, the backups time out 2 s later, and R1 takes over",
       ]
     ),
-    ("", "3cO", ["R3 is down, but R0, R1 and R2 are a quorum"]),
+    ("", "3cO", ["R3 is down. R0, R1 and R2 are a quorum"]),
     (
       "", "2c3cO",
       ["for 60 s", "Only R0 and R1 are running, short of a quorum of 3", "`restart R2`"]
     ),
-    ("", "3fO", ["R3 is left behind", "the others join only after 2"]),
+    ("", "3fO", ["R3 is left behind", "The others join only after 2"]),
     (
       "", "blose new once\nO",
-      ["in view 1", "adds little or nothing to the wait", "the missing messages are resent"]
+      ["in view 1", "the missing messages are resent"]
     ),
     (
       "", "bhides\nO",
@@ -81,43 +81,45 @@ import Testing
     (
       "", "OcO",
       [
-        "no request was waiting, so a client has sent one", "bob gets a result",
+        "no request was waiting, so a client has sent one",
+        "bob sends B at 0.38 s and gets a result",
       ]
     ),
     ("", "c)OO", ["in view 1", "The primary R0 crashes"]),
-    ("", "a:run 3s\ncO", ["current requests", "in view 1"]), ("", "a:run 2s\ncO", ["in view 1"]),
+    ("", "a:run 3s\ncO", ["bob sends J at 3.00 s", "in view 1"]),
+    ("", "a:run 2s\ncO", ["in view 1"]),
     ("", "c:run 500ms\ncO", ["R0 is down until 0.50 s"]),
     ("", ":cut R3<>*\n:cut bob>*\nnO", ["REQUESTs from bob are lost"]),
     (
       "", ":cut R3<>*\n:cut COMMIT *>* v0\nO",
       ["in view 1. COMMITs of view 0 are lost.", "It leaves R3 behind"]
     ),
-    ("T=50ms", ":delay R0>R3 10ms\nO", ["The request takes longer than the timeout"]),
+    ("T=50ms", ":delay R0>R3 10ms\nO", ["the request takes longer than the timeout"]),
     (
       "", "O:corrupt R1\n:corrupt R2\nO",
       ["R1 and R2 have corrupted states", "There is no guarantee"]
     ),
     ("", ":delay R0>alice 90s\n:delay REPLY *>* 90s\nO", ["alice gets a result after 90"]),
     ("", "eO", ["R0 proposes A to R1 and R2 but B to R3, and falls silent"]),
-    ("", "bsplits heal\nO", ["A partition separates", "Once the links heal"]),
-    ("", "cOnO", ["bob gets a result after 1", "bob still takes R0 for the primary"]),
+    ("", "bsplits heal\nO", ["A partition separates", "once the links heal"]),
+    ("", "cOnO", ["and gets a result after 1.40 s", "bob still takes R0 for the primary"]),
     (
       "", "btwi vo\nO",
-      ["R3 repeats its votes, but R0, R1 and R2 ignore the repeated", "41 messages"]
+      ["R3 repeats its votes. R0, R1 and R2 ignore the repeated", "41 messages"]
     ),
     (
       "", "bfav\nO",
       ["bob's at seq 1 and alice's at seq 2"]
     ),
-    ("", "breach one\nO", ["is executed, but alice has 1 of the 2 replies needed"]),
+    ("", "breach one\nO", ["is executed, but alice has 1 of the 2 matching replies needed"]),
     ("", "bold prim\nO", ["R0 catches up by 8.15 s"]),
     (
       "", "bnew silent\nO",
-      ["The next primary R1 is silent, so view 1 is abandoned too"]
+      ["the next primary R1 is silent"]
     ),
-    ("", "bsuspect\nO", ["2 VIEW-CHANGEs (f + 1) make the others join"]),
+    ("", "bsuspect\nO", ["R1 joins in"]),
     ("n=7", "3c0cO", ["R3 is down", "It makes little or no difference"]),
-    ("", "bnew pr cr\nO", ["in view 2", "The next primary R1 is down"]),
+    ("", "bnew pr cr\nO", ["in view 2", "the next primary R1 crashes"]),
     (
       "", "bnetw down\nO",
       ["REQUESTs from alice are lost until 8.00 s", "At 15.23 s, alice resends"]
@@ -125,47 +127,47 @@ import Testing
     ("", "bdeaf\nO", ["in view 1", "R0 is left behind"]),
     (
       "", ":cut R0<>R1\nO",
-      ["but R0, R2 and R3 are a quorum", "R1 catches up by 2.41 s"]
+      ["R0, R2 and R3 are a quorum", "R1 catches up by 2.41 s"]
     ),
-    ("", "bselec\nO", ["R0 withholds PRE-PREPAREs from R3, but R0, R1 and R2 are a quorum"]),
-    ("", "cOnOO", ["bob gets a result after 1"]),
+    ("", "bselec\nO", ["R0 withholds PRE-PREPAREs from R3. R0, R1 and R2 are a quorum"]),
+    ("", "cOnOO", ["and gets a result after 1.40 s"]),
     (
       "", "bignor\nO",
-      ["censors alice", "keeps A at seq 2"]
+      ["censors alice", "alice gets a result for B"]
     ),
     ("", "bignor\nO\n", ["bob accepts a result", "alice accepts a result"]),
     (
       "", "bsplit\nblose prepare once\nO",
       ["waiting. A partition separates", "No side has a quorum of 3", "It makes no difference"]
     ),
-    ("", "bhold commit once\nO", ["held back until 0.26 s, which does not delay"]),
+    ("", "bhold commit once\nO", ["held back until 0.26 s"]),
     (
       "", "bdelay commit\nOy",
       ["29 messages are sent while the request waits, and as many without faults"]
     ),
-    ("", ":misbehave bob mute\nl3cO", ["R3 is down, but"]),
+    ("", ":misbehave bob mute\nl3cO", ["R3 crashes at 0.07 s. R0, R1 and R2 are a quorum"]),
     (
       "n=10", "bquo\nO",
       ["(R5 has A, R8 has B)", "Why R5 and R8 disagree", "only Byzantine R0 and R1"]
     ),
     ("", "nO", ["chooses the order for all replicas"]),
     ("", "breplay\nO", ["without a second execution", "R2 ignores the repeated COMMIT"]),
-    ("", "3dO", ["but R0, R1 and R2 are a quorum"]),
+    ("", "3dO", ["R0, R1 and R2 are a quorum"]),
     ("", "bclient sends backup\nO", ["R3 forwards the request to R0"]),
     ("", "bread\nO", ["answer the read directly"]), ("", "bbatch\nO", ["at seq 2 and"]),
     ("", "bjoins\nO", ["adopt the new membership"]),
-    ("T=100ms", "O", ["The request takes longer than the timeout"]),
+    ("T=100ms", "O", ["request takes longer than the timeout"]),
     (
       "n=7", ":silence R0\n:cut R1<>*\nO",
       [
-        "in view 2. The primary R0 is silent.",
-        "R1 is cut off, so view 1 is abandoned too",
+        "in view 2. The primary R0 is silent, and R1 is cut off.",
+        "Views 0 and 1 end in timeouts",
       ]
     ),
     ("n=7", "c1cO", ["in view 2", "The next primary R1 is down"]),
     (
       "", ":delay REPLY *>* 9s\n:cut COMMIT *>R2 v0\n:cut COMMIT *>R3 v0\nO",
-      ["to R2 and R3 are lost. R2 has 1 of the 3 COMMITs", "It lengthens the wait"]
+      ["to R2 and R3 are lost. A keeps seq 1", "It lengthens the wait"]
     ),
     (
       "", ":hold every COMMIT *>R3\n:cut COMMIT *>R0\nO",
@@ -179,7 +181,7 @@ import Testing
       "", ":delay *>* 3s\n:misbehave R0 withhold COMMIT\nO",
       ["in view 3. Messages are delayed by 3 s.", "withholds COMMITs", "It makes little"]
     ),
-    ("", "blose prep\nO", ["R0 has 0 of the 2 PREPAREs needed"]),
+    ("", "blose prep\nO", ["In view 6, R0 has 1 of the 2 PREPAREs needed"]),
     ("protocol=paxos", "dfO", ["2 delays add up: ACCEPT, REPLY"]),
     (
       "spare=1", ":request admin members 0: +R4\ncO",
@@ -257,7 +259,7 @@ import Testing
   @Test func `the remedy leads to the next outcome`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("2c3cO\n\n")
-    driver.expectPhrases(["alice gets a result", "Once R2 restarts"])
+    driver.expectPhrases(["alice gets a result", "once R2 restarts"])
   }
 
   @Test(arguments: ["cOU", "cOyU", "bsig\nOU", "bsig\nU", "2cO\nU", "cOnOUU"])

@@ -10,11 +10,11 @@ import Testing
 
 @Suite struct `The record of a question` {
   @Test(arguments: [
-    ("O␛bclient cannot\nO", ["alice gets a result", "REQUESTs from alice"]),
-    ("O␛:cut alice>R0\nnO", ["alice gets a result", "REQUESTs from alice"]),
+    ("O␛bclient cannot\nO", ["alice sends B at 0.38 s and gets a result", "REQUESTs from alice"]),
+    ("O␛:cut alice>R0\nnO", ["alice sends B at 0.38 s and gets a result", "REQUESTs from alice"]),
     (":cut bob>R0\nO", ["bob had no request waiting", "REQUESTs from bob"]),
-    ("cO␛0r1cO", ["bob gets a result", "in view 2"]),
-    ("cO␛0r1cllO", ["bob gets a result", "in view 2"]),
+    ("cO␛0r1cO", ["bob sends B", "in view 2"]),
+    ("cO␛0r1cllO", ["bob sends B", "in view 2"]),
   ])
   func `the outcome sends the request that the question needs`(keys: String, answer: [String])
     throws

@@ -26,7 +26,7 @@ struct ReasonSample: CustomTestStringConvertible {
         (
           "O",
           [
-            "bob still gets the right result", "R1 and R2 lose their disks",
+            "No fork, but", "R1 and R2 lose their disks",
             "had been executed in view 0",
           ], []
         ), ("1y", ["R1 has lost its disk."], ["┃ R0 has crashed."]),
@@ -46,7 +46,7 @@ struct ReasonSample: CustomTestStringConvertible {
         (
           "O",
           [
-            "waiting. CHECKPOINTs are lost.",
+            "view 7. CHECKPOINTs are lost.",
             "Messages from R1 are delayed", "It makes no difference",
           ], []
         )
@@ -72,7 +72,7 @@ struct ReasonSample: CustomTestStringConvertible {
         (
           "O",
           [
-            "a quorum is one vote smaller. A partition separates",
+            "a quorum is one vote smaller; a partition separates",
             "It makes no difference",
           ], []
         ),
@@ -100,15 +100,15 @@ struct ReasonSample: CustomTestStringConvertible {
     Self(
       "blame-omits-view-change",
       "world auth=macs; request alice append x a; run 1s; misbehave alice bad-mac to backups; request alice append x b; run 60ms; request bob append x c; run 500ms",
-      [("O", ["bob waits 2.67 s, for a change to view 1"], [])]),
+      [("O", ["bob's request C gets its result after 2.67 s"], [])]),
     Self(
       "blame-one-timeout", "request alice append x a; run 100ms; fire R3 view-change; crash R2",
       [
         (
           "O",
           [
-            "Only R0 and R1 remain in view 0, short of a quorum of 3. R0 times out",
-            "(f + 1) make the others join",
+            "Only R0 and R1 remain in view 0, short of a quorum of 3, so R0 times out",
+            "R1 joins in",
           ],
           []
         )
@@ -119,13 +119,16 @@ struct ReasonSample: CustomTestStringConvertible {
         + "run until R1 pre-prepared 2; cut COMMIT *>*; delay R3>* 500ms; crash R2; run 500ms",
       [
         ("", ["COMMITs are lost. Waiting for"], ["R2 has crashed", "are delayed"]),
-        ("O", ["waiting. COMMITs are lost.", "It makes no difference"], []),
+        ("O", ["view 5. COMMITs are lost.", "It makes no difference"], []),
         ("O\n", ["s cut COMMIT *>*"], ["s crash R2"]),
       ]),
     Self(
       "menu-corrupt-omits-repair", "request alice append x a",
       [
-        ("bcorrupt\nO", ["At 2.01 s, R0 is restored to checkpoint 5"], ["are a quorum"]),
+        (
+          "bcorrupt\nO", ["R0 installs the state of checkpoint 5 by state transfer at 2.01 s"],
+          ["are a quorum"]
+        ),
         ("bcorrupt\nO\n", ["2.01 s R0 fetches a checkpoint's state"], []),
       ]),
     Self(
@@ -163,7 +166,7 @@ struct ReasonSample: CustomTestStringConvertible {
         (
           "O",
           [
-            "R3 lies to clients, but alice needs 2 matching replies (f + 1), and the true ones outvote R3"
+            "by 500 ms. alice needs 2 matching replies (f + 1), and the true ones outvote R3"
           ], ["times out"]
         )
       ]),
@@ -185,7 +188,7 @@ struct ReasonSample: CustomTestStringConvertible {
     Self(
       "untrue-bogus-state", "request alice append x a",
       [
-        ("bbogus\nO", ["R0 serves a bogus state, but R3 rejects"], []),
+        ("bbogus\nO", ["R0 serves a bogus state. R3 rejects"], []),
         (
           ":misbehave R0 bogus-state\nO", ["No message is affected by `misbehave R0 bogus-state`"],
           ["serves a bogus"]
@@ -206,7 +209,7 @@ struct ReasonSample: CustomTestStringConvertible {
       "untrue-forgery-rejected", "request alice append x a; forge R0>R1 COMMIT v0 n1 bogus",
       [
         (
-          "O", ["makes up one COMMIT, but R1, R2 and R3 are a quorum"],
+          "O", ["makes up one COMMIT. R1, R2 and R3 are a quorum"],
           ["R1 rejects one", "R1 rejects COMMIT"]
         )
       ]),
@@ -215,7 +218,7 @@ struct ReasonSample: CustomTestStringConvertible {
       "request alice append x a; misbehave bob old-timestamps; request bob append x 2",
       [
         (
-          "O", ["with timestamp 0 instead of 1. The request is executed at seq 2"],
+          "O", ["with timestamp 0 instead of 1.", "The request is executed at seq 2"],
           ["does not have", "stored reply again"]
         ),
         (
@@ -228,7 +231,7 @@ struct ReasonSample: CustomTestStringConvertible {
       "request alice append x a; request bob append x b; crash R2; crash R3; cut bob<>*",
       [
         ("O", ["`cut bob<>*` alone would also stop bob", "`heal` and `restart R2`"], []),
-        ("O\n\n", ["alice and bob get their results"], []),
+        ("O\n\n", ["bob gets a result"], ["left waiting", "no result"]),
       ]),
     Self(
       "view-change-tab-follows-silent-replica",
@@ -244,7 +247,7 @@ struct ReasonSample: CustomTestStringConvertible {
     Self(
       "timeouts-in-force",
       "request alice append x a; timeout R1 20s; timeout R2 20s; timeout R3 20s; delay *>* 3s",
-      [("O", ["4 delays add up", "would have timed out at 23.43 s"], [])]),
+      [("O", ["4 delays add up"], [])]),
     Self(
       "why-after-a-crash", "request alice append x a",
       [
@@ -318,7 +321,7 @@ struct ReasonSample: CustomTestStringConvertible {
       [
         (
           "O",
-          ["in view 1. R1 and R2 are made to time out.", "`crash R0` alone would also"], []
+          ["and R1 and R2 are made to time out.", "`crash R0` alone would also"], []
         )
       ]),
     Self(

@@ -1,5 +1,6 @@
 import Cells
 import Evidence
+import Explanations
 import PBFT
 import Simulation
 import Testing
@@ -32,7 +33,7 @@ import Testing
       "",
       request
         + "cut PRE-PREPARE *>R0; cut PRE-PREPARE *>R1; cut PRE-PREPARE *>R2; run 8s; crash R0",
-      "alice is left waiting, even in view 6.", "view 2"
+      "alice is left waiting, even in view 6.", "remain in view 2"
     ),
     (
       "", request + "request alice append x b; run until R0 sent PRE-PREPARE n1; crash R0",
@@ -85,7 +86,9 @@ import Testing
       Self.request + "advance R2 prepared 1; advance R3 prepared 1", in: "n=6", keys: "")
     let answer = driver.plainAnswer("quorums 1")
     #expect(answer.contains(#/committed\(m, v, n\)\W+(is )?false/#), "\(answer)")
-    #expect(answer.contains("3 correct replicas (one in every quorum)"), "\(answer)")
+    let predicates = LogPredicates(SequenceNumber(1), at: ReplicaID(2), in: driver.model.world)
+    let definition = PredicateFormatter(predicates, driver.scene.formatter).committed.definition
+    #expect(definition.hasPrefix("needs 3 correct replicas (one in every quorum)"))
   }
 
   @Test func `the heading of the quorums names all that have prepared`() throws {

@@ -34,7 +34,6 @@ import Testing
       }
       if caption.contains(#/\bwill\b/#) { problems.append("forecast") }
       if !problems.isEmpty { fail("\(problems): \(run)\n\(caption)", seed) }
-      if Sweep.isExtended { print("CAPTION \(run)\n   \(caption)") }
     }
     expectTested(
       ["result", "leftWaiting", "faults", "obstacle", "defence", "timeouts", "takeover"], counts)

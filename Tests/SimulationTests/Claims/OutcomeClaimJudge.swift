@@ -33,8 +33,9 @@ struct OutcomeClaimJudge {
       facts.waiting.isEmpty && view == facts.view && isNew == hasViewChanged
     case .violation(let violation), .earlierViolation(let violation): violations.contains(violation)
 
-    case .laterView(let view):
+    case .laterView(let view, let isRegular):
       view == facts.view
+        && (!isRegular || facts.viewRequests.contains { $0.view == view && $0.timer == .rotate })
         && facts.viewStarts.last?.event.step ?? 0 > subject.flatMap(facts.acceptance)?.step ?? .max
     case .unfinishedViewChange(let view):
       view > facts.view && facts.viewRequests.contains { $0.view == view }
@@ -72,9 +73,9 @@ struct OutcomeClaimJudge {
         && agreesWithHeader(obstacle, at: step, view)
     case .behindEarlier(let n):
       subject.map(facts.proposals)?.contains { $0.sequence ?? n > n } == true
-    case .noneCommits(let digests, let step):
+    case .noneCommits(let digests, let n, let step):
       !facts.upTo(step).events.contains {
-        guard case .observed(let node, .phase(.committed, _, _, let digest, _)) = $0.kind else {
+        guard case .observed(let node, .phase(.committed, _, n, let digest, _)) = $0.kind else {
           return false
         }
         return digests.contains(digest) && !facts.byzantine.contains(node)

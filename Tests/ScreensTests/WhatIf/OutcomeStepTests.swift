@@ -38,12 +38,12 @@ import Testing
   @Test(arguments: [
     (
       "crash R0; delay R1>* 3s",
-      "With R0 down, every quorum of 3 needs R1. Views 1 and 2 are abandoned too, until the timeout grows to 8 s."
+      "With R0 down, every quorum of 3 needs R1; views 0, 1 and 2 end in timeouts, the timeout grows to 8 s"
     ),
-    ("crash R3; lose *>* 20%", "With R3 down, every quorum of 3 needs all the others."),
+    ("crash R3; lose *>* 20%", "With R3 down, every quorum of 3 needs all the others;"),
     (
       "run until R1 prepared 1; crash R0",
-      "R0 crashes after sending its PRE-PREPAREs, but R1, R2 and R3 are a quorum of 3. The next request will need a view change."
+      "R0 crashes after sending its PRE-PREPAREs. R1, R2 and R3 are a quorum of 3."
     ),
     (
       "advance R2 prepared 2; crash R0; end-view",
@@ -52,18 +52,18 @@ import Testing
     ("advance R0 prepared 1; crash R0; end-view", "A is proposed again at seq 1."),
     (
       "crash R0; run 1.5s; restart R0",
-      "At 2.11 s, R3 relays the request to R0 again. R1 would have timed out at 3.15 s."
+      "At 2.11 s, R3 relays alice's request to R0."
     ),
     (
       "crash R3; cut R0<>R1",
       "R0 and R1 cannot hear each other. With R3 down, every quorum of 3 needs R0 and R1."
     ),
     ("crash R3; delay R2>* 500ms", "With R3 down, every quorum of 3 needs R2."),
-    ("delay R0>* 3s", "R1 times out at 3.14 s, before R0's PRE-PREPARE arrives at 3.17 s."),
-    ("delay R0>* 2500ms", "which reaches R3 at 2.66 s. R1 would have timed out at 3.14 s."),
+    ("delay R0>* 3s", "R1 times out at 3.14 s, before R0's PRE-PREPARE arrives at 3.17 s;"),
+    ("delay R0>* 2500ms", "which reaches R3 at 2.66 s."),
     (
       "partition R0 R1 alice | R2 R3; run 5s; heal",
-      "Once the links heal, R1 takes over with 3 VIEW-CHANGEs."
+      "once the links heal, R1 takes over with 3 VIEW-CHANGEs."
     ),
     (
       "btwo byz\nObR0 and R1 honest",
@@ -71,24 +71,27 @@ import Testing
     ),
     (
       "bno watermarks",
-      "backups accept any sequence number. The primary R0 makes up one PRE-PREPARE."
+      "backups accept any sequence number; the primary R0 makes up one PRE-PREPARE."
     ),
     (
       "run until prepared 1; crash R1; crash R2; crash R3; run 1s; restart R1; restart R2; restart R3",
       "R1, R2 and R3 restart"
     ),
-    ("run 1s; delay R0>* 1s; request bob append x b", "bob asks at 1.00 s."),
-    ("timeout R3 100ms; delay *>R3 500ms", "R3 times out alone, and is left behind."),
+    ("run 1s; delay R0>* 1s; request bob append x b", "bob sends B at 1.00 s"),
+    ("timeout R3 100ms; delay *>R3 500ms", "R3 times out alone, and then takes no part in view 0."),
     ("crash R0; lose *>* 10%", "10% of messages are lost"),
-    ("crash R2; crash R3; run 4s; restart R2", "When R2 restarts, R1 has already left view 0."),
+    (
+      "crash R2; crash R3; run 4s; restart R2",
+      "short of a quorum of 3; once R2 restarts, R1 takes over"
+    ),
     ("bmacs", "make 33 signatures instead of 0"),
     (
       "b16",
-      "13 signatures instead of 49 and send 29 messages instead of 497. Computing takes no simulated time."
+      "13 signatures instead of 49 and send 29 messages instead of 497."
     ),
     (
       "bhides",
-      "The set-up forces a view change. A keeps seq 1: R1 and R2 report it as prepared, although R3 hides its certificate."
+      "The set-up forces a view change, and R3 hides prepared certificates. A keeps seq 1: R1 and R2 report it as prepared, although R3 hides its certificate."
     ),
   ])
   func `the caption has the fact that decides`(script: String, phrase: String) throws {
@@ -97,11 +100,11 @@ import Testing
       caption.contains(phrase) && !caption.contains(#/`|\b[OV]\b|difference|y more/#), "\(caption)")
   }
 
-  @Test func `a state transfer during the wait has no time of its own`() throws {
+  @Test func `a state transfer during the wait is behind y`() throws {
     let script =
       "cut R1<>*; run 1s; request bob put y 2; run 1s; heal; crash R0; request alice append x b"
-    try outcome(script, in: "K=2 L=4").expectPhrases([
-      "Before the result, R1 catches up to checkpoint 2"
+    try outcome(script, in: "K=2 L=4").expectWholeOutcome([
+      "R1 installs the state of checkpoint 2"
     ])
   }
 
@@ -166,7 +169,7 @@ import Testing
         "R1 sends PREPAREs for A to R2 and for B to R3",
       ]
     ),
-    ("crash R0; run 1.5s; restart R0", ["R3 relays alice's request to R0 again"]),
+    ("crash R0; run 1.5s; restart R0", ["R3 relays alice's request to R0;"]),
     (
       "bfalls behind",
       [
