@@ -53,7 +53,7 @@ extension AttackSentences {
           ? event.restartedReplica : nil
       }
       return "continue where it stopped. Without the rule, \(formatter.reason(loss))"
-        + (others.isEmpty ? "" : "; the same will happen to \(others.allNames)")
+        + (others.isEmpty ? "" : "; the same happens later to \(others.allNames)")
     case (.send?, _) where difference.isRestartFromDisk: return "continue where it stopped"
     case (.decline?, let added), (nil, let added):
       return (added.map(phrase) ?? "accept it") + reason
@@ -64,7 +64,7 @@ extension AttackSentences {
   }
 
   func subject(of control: ControlRun) -> String {
-    control.rules.count == 1 ? "the rule" : "the rules"
+    "the " + noun("rule", for: control.rules.count)
   }
 
   private func trigger(of difference: ControlRun.Difference) -> String? {

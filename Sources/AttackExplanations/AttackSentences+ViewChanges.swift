@@ -109,7 +109,7 @@ extension AttackSentences {
     let senders: [ReplicaID] = start.reports.map(\.sender)
     let sources: String = start.newView == nil ? "log" : Message.Kind.viewChange.rawValue
     let formation: String =
-      "\(opening) from the \(sources)\(Set(senders).count == 1 ? "" : "s") of \(senders.allNames)"
+      "\(opening) from the \(noun(sources, for: Set(senders).count)) of \(senders.allNames)"
       + joinedSuffix(senders, in: start.view)
     guard let n = attackedSequence else { return formation }
     if let checkpoint = start.newView?.viewChanges.first(where: { $0.lowWatermark >= n }) {

@@ -16,8 +16,6 @@ struct CausalLinks: Sendable {
 
   /// The copies of each message that were not lost at once, other than retransmissions.
   private var copies: [Transmission: [(step: Int, arrival: Instant)]] = [:]
-  /// The messages that arrived before their recipients could use them.
-  private var earlyArrivals: Set<Transmission> = []
   private var steps: [Int: (trigger: TraceEvent, origin: Int?)] = [:]
   private var sendSteps: [Int: Int] = [:]
   private var timerSteps: [Timer: Int] = [:]
@@ -47,10 +45,7 @@ struct CausalLinks: Sendable {
         sendSteps[id] = event.step
       case .timerSet(let owner, let name, _):
         timerSteps[Timer(owner: owner, name: name, isTwin: isTwin)] = event.step
-      case .receive(let id, let message, _, let to, let result):
-        if result.verdict == .kept {
-          earlyArrivals.insert(Transmission(message: message, recipient: to))
-        }
+      case .receive(let id, _, _, _, _):
         steps[event.step] = (event, sendSteps.removeValue(forKey: id))
       case .timerFired(let owner, let name):
         let origin: Int? =
@@ -88,10 +83,6 @@ struct CausalLinks: Sendable {
       if kind != .laterRequest || event.time.microseconds > sendTime {
         var rescue: Rescue = Rescue(kind: kind, answer: answer, event: event, chain: chain)
         rescue.isNeedless = rescue.deliveries.contains { overtakesEarlierCopy($0, by: margin) }
-        if let copy = rescue.firstUsefulMessage {
-          rescue.cameTooEarly = earlyArrivals.contains(
-            Transmission(message: copy.message, recipient: copy.to))
-        }
         return rescue
       }
     }

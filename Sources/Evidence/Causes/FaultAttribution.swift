@@ -11,14 +11,11 @@ package struct FaultAttribution: Sendable {
 
   package struct Influence: Sendable {
     package let fault: FaultID
-    package internal(set) var effect: FaultEffect
+    package let effect: FaultEffect
     /// The result without this fault and those that have no effect.
     package let resultWithout: RunResult
     /// Whether other seeds show the same effect.
     package var isConfirmed: Bool = true
-
-    /// Whether the replays that test the later faults do without this one.
-    package var isLeftOut: Bool { if case .sameAs = effect { true } else { effect == .nothing } }
   }
 
   /// The faults that give the same ending, violated invariant and presence of a view change.

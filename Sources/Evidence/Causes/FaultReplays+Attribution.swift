@@ -61,7 +61,6 @@ extension FaultReplays {
     for fault in others.sorted() where kept.contains(fault) {
       found.influences.append(try influence(of: fault, among: kept))
     }
-    try markSubstitutes(in: &found.influences, among: kept)
   }
 
   /// Under random loss, two runs can take equally long by chance.
@@ -77,25 +76,6 @@ extension FaultReplays {
       if try result(with: kept, reseeding).effect(comparedWith: without) != .nothing { return true }
     }
     return false
-  }
-
-  /// Finds the faults that have no effect only because another has the same.
-  private mutating func markSubstitutes(
-    in influences: inout [FaultAttribution.Influence], among kept: [FaultID]
-  ) throws(Interruption) {
-    let effective: [FaultID] = influences.filter { $0.effect != .nothing && $0.effect != .unclear }
-      .map(
-        \.fault)
-    for (index, spare) in influences.enumerated()
-    where spare.effect == .nothing && faults[spare.fault].hasActed {
-      for other in effective where influences[index].effect == .nothing {
-        let swapped: [FaultID] = kept.without([other]) + [spare.fault]
-        guard try actual.effect(comparedWith: result(with: swapped)) == .nothing,
-          try influence(of: spare.fault, among: swapped).effect != .unclear
-        else { continue }
-        influences[index].effect = .sameAs(other)
-      }
-    }
   }
 
   /// Of several sufficient sets, prefers one whose run resembles the actual one.

@@ -45,12 +45,8 @@ package struct OutcomeCauses: Sendable {
   @CopyOnWrite package private(set) var summary: OutcomeSummary
   /// The answers behind a result that violates an invariant, if they were out of date.
   package private(set) var staleReads: [StaleRead] = []
-  /// The view in which a sequence number was executed, if it violates a lemma only in a later one.
-  package private(set) var earlierExecution: View?
   /// The events in which replicas catch up long after the others.
   package private(set) var catchUps: [TraceEvent] = []
-  /// The faults that the result does not need, but that the remedy has to end.
-  package private(set) var repairedByRemedy: [FaultID] = []
   package private(set) var overlap: QuorumOverlap?
   private let longestNormalLatency: Duration
 
@@ -94,24 +90,12 @@ package struct OutcomeCauses: Sendable {
       staleReads =
         requests.answered.first { $0.name == violation.request }.map(reading.replies.staleReads)
         ?? []
-      if violation.invariant == .committedMeansPrepared || violation.invariant == .decidedMeansHeld
-      {
-        earlierExecution =
-          outcome.votes.executions(at: violation.sequence).first { $0.view < violation.view }?.view
-      }
-    case .settled:
-
-      catchUps = Self.catchUps(in: outcome, reading)
+    case .settled: catchUps = Self.catchUps(in: outcome, reading)
     case .stalled, .undecided: break
     }
     // The protocol's safeguards explain nothing once it has failed.
     if outcome.progress.violation == nil { addDefences(of: outcome, reading) }
     overlap = Self.overlap(behindViolationIn: outcome)
-    repairedByRemedy = (outcome.ending == .settled ? [] : outcome.remedy?.commands ?? []).flatMap {
-      command -> [FaultID] in
-      let ended: [FaultID] = faults.ids.filter { faults[$0].isEnded(by: command) }
-      return ended.contains(where: matters) ? [] : ended
-    }
     summary = SummaryBuilder(outcome, self, reading, in: history).build()
     if outcome.progress.violation == nil { overlap = overlap(ofSubjectIn: outcome) }
   }

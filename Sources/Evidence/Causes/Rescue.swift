@@ -26,9 +26,6 @@ package struct Rescue: Sendable {
   /// Whether a resent message has only overtaken a copy that was about to arrive.
   package internal(set) var isNeedless: Bool = false
 
-  /// Whether the first useful message had arrived once before, when its recipient could not use it.
-  package internal(set) var cameTooEarly: Bool = false
-
   /// Whether the request would have waited on without a resend, a repair or the like.
   var endsWait: Bool {
     !isNeedless && ![.timelyMessages, .lateMessage, .viewChange].contains(kind)

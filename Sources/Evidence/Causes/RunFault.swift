@@ -159,18 +159,6 @@ package struct RunFault: Sendable {
     }
   }
 
-  func isEnded(by repair: Command) -> Bool {
-    switch (repair, command) {
-    case (.restart(let id), .crash(let other)): isInForce && id == other
-    case (.rule(let rule, _), .rule(let other, _)): isInForce && rule == other
-    case (.honest(let id), _): isInForce && byzantineReplica == id
-    case (.honestClient(let id), .misbehaveClient(let other, _)): isInForce && id == other
-    case (.heal, .partition): isInForce
-    case (.heal, _): isInForce && command.linkPattern != nil
-    default: false
-    }
-  }
-
   /// Returns whether it has ended, and did everything that it did by a step.
   func isOver(by step: Int) -> Bool {
     guard !isInForce, let firstActStep else { return false }

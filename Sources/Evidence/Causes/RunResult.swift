@@ -139,8 +139,6 @@ package enum FaultEffect: Hashable, Sendable {
   case leavesBehind([ReplicaID])
   /// A violation from before the question needs it.
   case earlierViolation
-  /// It could take the place of another fault.
-  case sameAs(FaultID)
   case other
   /// The run differs without the fault, but other random numbers alone can make it differ so.
   case unclear

@@ -13,8 +13,6 @@ package final class LogGrid: Sendable {
     package let disagreement: Disagreement?
     package let isInProgress: Bool
 
-    package var isRun: Bool { sequences.lowerBound < sequences.upperBound }
-
     /// Returns a run whose sequence numbers are all like this column.
     fileprivate func repeated(over range: ClosedRange<SequenceNumber>) -> Column {
       Column(

@@ -40,8 +40,7 @@ package indirect enum OutcomeClaim: Sendable {
   case otherRequest(RequestCourse, View?)
   /// A request that was sent after the faults gets the result that the subject lacks.
   case otherIsServed(RequestCourse)
-  case laterRequestsSlower(upTo: Duration)
-  case laterRequestsFaster(atMost: Duration)
+  case laterRequestIsSlower(Duration)
   case laterViewsFail(count: Int, until: Instant)
   /// The traffic was followed only up to this time, which may be too early for a fault to show.
   case limitedHorizon(Instant)

@@ -23,28 +23,22 @@ extension SummaryBuilder {
       if later.failedViewCount > 0 {
         claims.append(.laterViewsFail(count: later.failedViewCount, until: later.end))
       }
-      if let latency = later.longestLatency, let current = causes.result.slowest?.latency,
-        isMuchLonger(current, than: latency)
-      {
-        claims.append(.laterRequestsFaster(atMost: latency))
-      }
       if later.isCutShort { claims.append(.limitedHorizon(later.end)) }
     }
     return claims.compactMap(\.self)
   }
 
-  var slowerLaterRequests: OutcomeClaim? {
+  /// Nil unless a later request waits half as long again as the subject, and longer than chance explains.
+  var slowerLaterRequest: OutcomeClaim? {
     guard let latency = outcome.laterTraffic?.longestLatency,
-      let current = outcome.subject?.answer?.cost.latency, isMuchLonger(latency, than: current)
+      let own = outcome.subject?.answer?.cost.latency.microseconds
     else { return nil }
-    return .laterRequestsSlower(upTo: latency)
+    let margin: Int = max(own / 2, world.configuration.shortestWait.microseconds)
+    return latency.microseconds > own + margin ? .laterRequestIsSlower(latency) : nil
   }
 
   private var obstacleAtEnd: OutcomeClaim? {
-    guard let obstacle = Obstacle(toWholeClusterIn: world) else { return nil }
-    // Under traffic, a log is full whenever a checkpoint is about to become stable.
-    if case .fullLog = obstacle { return nil }
-    return .obstacle(obstacle, step: world.step, nil)
+    Obstacle(tooFewRunningIn: world).map { .obstacle($0, step: world.step, nil) }
   }
 
   private var laterView: OutcomeClaim? {
@@ -86,11 +80,5 @@ extension SummaryBuilder {
 
   private func laterLag(of node: Principal) -> LaterTraffic.Lag? {
     if case .replica(let id) = node { outcome.laterTraffic?.lags[id] } else { nil }
-  }
-
-  /// Returns whether a wait is half as long again as another, and longer than chance explains.
-  private func isMuchLonger(_ wait: Duration, than other: Duration) -> Bool {
-    let margin = max(other.microseconds / 2, world.configuration.shortestWait.microseconds)
-    return wait.microseconds > other.microseconds + margin
   }
 }

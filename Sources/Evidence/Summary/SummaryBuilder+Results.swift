@@ -51,7 +51,10 @@ extension SummaryBuilder {
       matteringFaults.isEmpty
       ? causes.actingFaults.without(causes.earlierFaults).filter(causes.matters) : matteringFaults
     let need: OutcomeClaim? = QuorumNeed(faults[slowing], in: world).map(OutcomeClaim.quorumNeed)
-    let reason: OutcomeClaim? = rejection(of: slowing) ?? need
+    let falseReplies: OutcomeCauses.Defence? = slowing.compactMap(causes.defence).first {
+      if case .replies = $0 { true } else { false }
+    }
+    let reason: OutcomeClaim? = rejection(of: slowing) ?? need ?? falseReplies.map { .defence($0) }
     guard let rescue = causes.rescue else {
       return Step(claims: [reason].compactMap(\.self), faults: slowing)
     }
@@ -62,7 +65,6 @@ extension SummaryBuilder {
     let before: World = history.world(at: rescue.event.step - 1)
     let obstacle: Obstacle? =
       Obstacle(toWholeClusterIn: before) ?? Obstacle(outdatedClientOf: rescue.answer, in: history)
-      ?? (reason == nil ? missingVotes(suppliedBy: rescue, in: before) : nil)
     let cause: OutcomeClaim? = obstacle.map { .obstacle($0, step: before.step, nil) } ?? reason
     return Step(
       claims: [cause, .rescue(rescue)].compactMap(\.self),
@@ -76,21 +78,6 @@ extension SummaryBuilder {
     if !late.isEmpty { return .lateMessages(late) }
     if rescue.isNeedless { return .rescue(rescue) }
     return rescue.relay.map { .defence(.relay($0)) }
-  }
-
-  /// Counts the votes of the replica that the rescue brings one, or else those that the result waits for.
-  private func missingVotes(suppliedBy rescue: Rescue, in before: World) -> Obstacle? {
-    var goal: WaitGoal = .result(rescue.answer.name)
-    if let copy = rescue.firstUsefulMessage,
-      copy.message.kind.role(in: world.settings.protocol) == .vote,
-      case .replica(let id) = copy.to, let n = copy.message.sequence
-    {
-      goal = .phase(.executed, n, at: id)
-    }
-    guard let wait = Diagnosis(.goal(goal), of: before).waits.first, !wait.isUnderWay,
-      wait.missing.fact.missingCount != nil
-    else { return nil }
-    return Obstacle(wait, in: before)
   }
 
   /// Returns the first check that rejects what the faults send.

@@ -95,8 +95,8 @@ extension SummaryBuilder {
 
   private func hasCommitted(_ n: SequenceNumber, by step: Int) -> Bool {
     let before: World = history.world(at: step)
-    return before.machines.contains {
-      !before.isFaulty($0) && before.hasReached(.committed, n, at: $0)
+    return before.machines.filter { !before.isFaulty($0) }.contains {
+      before.lastExecuted(of: $0) >= n || before.hasReached(.committed, n, at: $0)
     }
   }
 

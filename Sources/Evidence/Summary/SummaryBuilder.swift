@@ -49,7 +49,8 @@ final class SummaryBuilder {
     // Without faults, the settings are the cause, and there is room for the step beside their comparison.
     if summary.faults.isEmpty, !comparison.isEmpty {
       summary.faults = candidates.remove(at: 1)
-    } else if !isSubjectAffected {
+    } else if !isSubjectAffected || faults.contains(where: \.isSetUp) {
+      // The settings are then what the question is about.
       candidates.swapAt(1, 2)
     }
     candidates.removeAll(where: \.isEmpty)
@@ -118,7 +119,7 @@ final class SummaryBuilder {
       let waitsForView: Bool = hardship(of: worst) == .viewChange
       return .otherRequest(worst, waitsForView ? worst.view : nil)
     }
-    guard subject.answer == nil else { return slowerLaterRequests }
+    guard subject.answer == nil else { return slowerLaterRequest }
     // Requests that were under way before the faults say nothing about them.
     let lastFault: Instant = faults.flatMap(\.commandEvents).map(\.time).max() ?? .start
     let waiting: [ClientID] = outcome.report.requests.waiting.map(\.client)

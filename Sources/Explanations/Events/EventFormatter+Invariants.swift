@@ -127,7 +127,7 @@ extension EventFormatter {
     }
     if backlog.uncheckedResultCount > 0 {
       let count: Int = backlog.uncheckedResultCount
-      parts.append("\(count) \(count == 1 ? "result is" : "results are") not checked yet")
+      parts.append("\(pluralised(count, "result")) \(agreeing("are", with: count)) not checked yet")
     }
     return parts.isEmpty ? nil : parts.joinedAsList()
   }

@@ -195,7 +195,7 @@ package final class Narrator {
       case .observed(actor, .held(let ruleResult))
       where ruleResult.rule == .join && ruleResult.verdict == .accepted:
         viewChangeClauses = [
-          "joins \(ruleResult.values[.have] ?? 0) \(ruleResult.values[.have] == 1 ? "other" : "others") "
+          "joins \(pluralised(ruleResult.values[.have] ?? 0, "other")) "
             + "in the view change"
         ]
       case .observed(actor, .rolledBack(let rolledBackExecution)):

@@ -60,8 +60,7 @@ extension OutcomeFormatter {
     case .finding(let finding): description(of: finding)
     case .otherRequest(let course, let view): clause(onOther: course, awaiting: view)
     case .otherIsServed(let course): clause(onOther: course, awaiting: nil)
-    case .laterRequestsSlower(let latency): "later requests take up to \(seconds(latency))"
-    case .laterRequestsFaster(let latency): "later requests finish within \(seconds(latency))"
+    case .laterRequestIsSlower(let latency): "a later request takes \(seconds(latency))"
     case .laterViewsFail(let count, let end):
       "\(pluralised(count, "more " + formatter.terms.view)) \(agreeing("fail", with: count)) by \(formatter.secondsText(end))"
     case .limitedHorizon(let end):

@@ -126,7 +126,6 @@ extension OutcomeFormatter {
         return "\(node) asks for what it lacks, and gets \(name(of: copy))"
       }
       return "a retransmission brings \(name(of: copy)) to \(copy.to)"
-        + (rescue.cameTooEarly ? "; the first copy came too early" : "")
     case .heartbeat:
       return
         "\(node) sends its next \(formatter.protocol.hasCertificates ? "null request" : "heartbeat")"

@@ -11,11 +11,6 @@ extension OutcomeFormatter {
       clauses.append(
         (violation.invariant == .agreement ? "" : "the invariant ") + formatter.sentence(violation))
     }
-    if let view = causes?.earlierExecution {
-      clauses.append(
-        "the request had been executed in \(formatter.label(view)), and only its repeat violates the invariant"
-      )
-    }
     switch outcome.ending {
     case .stalled(let duration?):
       clauses.append("no request advances for \(duration.microseconds / 1_000_000) s")
@@ -37,7 +32,7 @@ extension OutcomeFormatter {
       formatter.name)
     func clause(_ names: [String], _ adjective: String) -> String {
       (names.count > 4 ? "\(names.count) proposals" : names.joinedAsList())
-        + (names.count == 1 ? " is " : " are ") + adjective
+        + " \(agreeing("are", with: names.count)) \(adjective)"
     }
     return [clause(forged, "forged") + (real.isEmpty ? "" : ", and " + clause(real, "genuine"))]
   }

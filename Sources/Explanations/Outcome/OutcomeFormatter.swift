@@ -104,7 +104,7 @@ extension OutcomeClaim {
   /// Such a claim is part of the result, and is never left out.
   fileprivate var isEssential: Bool {
     switch self {
-    case .otherRequest, .otherIsServed, .laterRequestsSlower, .comparison: true
+    case .otherRequest, .otherIsServed, .laterRequestIsSlower, .comparison: true
     default: false
     }
   }

@@ -36,7 +36,7 @@ struct ReplayFormatter {
     }
     let influence: FaultAttribution.Influence = attribution.influences[position]
     let others: String =
-      attribution.influences[..<position].contains(where: \.isLeftOut)
+      attribution.influences[..<position].contains { $0.effect == .nothing }
       ? " and others that change nothing" : ""
     return [
       earlierEffect ?? effect(influence),
@@ -47,9 +47,6 @@ struct ReplayFormatter {
   private var replaced: String { words.formatter.protocol.hasBallots ? "leader" : "view" }
 
   private func effect(_ influence: FaultAttribution.Influence) -> String? {
-    if causes.repairedByRemedy.contains(influence.fault) {
-      return "the stall does not need it, but the remedy has to end it too"
-    }
     let timing: String = influence.isConfirmed ? "" : " with this timing"
     return switch influence.effect {
     case .nothing where attribution.isAlternative(influence.fault), .other: nil
@@ -64,7 +61,6 @@ struct ReplayFormatter {
     case .blocks(let clients): "it also stops \(clients.map(Principal.client).names)" + timing
     case .leavesBehind(let replicas): "it leaves \(replicas.names) behind" + timing
     case .earlierViolation: "it leads to the earlier violation" + timing
-    case .sameAs(let other): "it would do the same as \(commands([other]))"
     case .unclear: "whether that matters depends on timing"
     }
   }

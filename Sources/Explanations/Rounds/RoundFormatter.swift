@@ -167,7 +167,7 @@ package final class RoundFormatter {
       : startCount == 0
         ? "none starts"
         : startCount == views.count
-          ? "each of them starts" : "\(startCount) of them start\(startCount == 1 ? "s" : "")"
+          ? "each of them starts" : "\(startCount) of them \(agreeing("start", with: startCount))"
     let rejections: [RoundSummary.Group] = summary.groups.filter {
       $0.first.kind == .rejection && $0.first.message?.kind == .newView
     }

@@ -70,7 +70,7 @@ extension World {
     let leaders = runningLeaders
     let leadersText =
       leaders.isEmpty
-      ? "no leader" : (leaders.count == 1 ? "leader " : "leaders ") + leaders.joinedAsList()
+      ? "no leader" : "\(noun("leader", for: leaders.count)) \(leaders.joinedAsList())"
     return ViewLabels(
       viewLabel: protocolName, primaryLabel: leadersText, shortLabel: leadersText,
       spokenLabel: "\(protocolName), \(leadersText)")

@@ -1,4 +1,5 @@
 internal import Evidence
+internal import Language
 internal import PBFT
 internal import Simulation
 
@@ -130,7 +131,7 @@ extension QuizGenerator {
       subject: QuizSubject(otherReplicas: crashed.sorted()),
       premise: "All \(cluster.replicaCount) replicas are correct, and messages arrive in time.",
       text:
-        "Now \(replicaListText(crashed)) crash\(crashCount == 1 ? "es" : "") permanently. What happens in the end?",
+        "Now \(replicaListText(crashed)) \(agreeing("crash", with: crashCount)) permanently. What happens in the end?",
       correctAnswer: outcomeTexts[makesProgress ? 0 : 1],
       answerExplanations: [
         "\(cluster.replicaCount - crashCount) replicas remain, and a quorum needs "

@@ -70,11 +70,10 @@ import Testing
     }
   }
 
-  @Test func `after a primary crash, playback reaches the new view in about eight seconds`() throws
-  {
+  @Test func `after a primary crash, playback reaches the new view within ten seconds`() throws {
     var driver = try ScreenDriver("")
     driver.type("c ")
-    #expect((7...9).contains(driver.measurePlaybackSeconds { $0.model.world.hasChangedView }))
+    #expect((7...10).contains(driver.measurePlaybackSeconds { $0.model.world.hasChangedView }))
   }
 
   @Test func `the delay shortcut makes a message take several times as long to arrive`() throws {

@@ -62,7 +62,8 @@ struct HorizonJudge {
       && end.clusterView.enteredView ?? View(0) > start.clusterView.view
     check(", with no ") { _ in hasViewFailed }
     guard !caption.contains("left waiting") else { return claims }
-    let bounds = caption.matches(of: #/(?:within|result after|up to) ([\d.]+) s/#).compactMap {
+    let bounds = caption.matches(of: #/(?:within|result after|takes|waits) ([\d.]+) s/#).compactMap
+    {
       Double($0.1)
     }
     let bound = bounds.max() ?? 0
@@ -70,7 +71,6 @@ struct HorizonJudge {
     if max(longestLatency, finalWait) > 1.5 * bound + 0.6 {
       claims.append("later requests fare alike")
     }
-    check("Later requests finish") { _ in longestLatency > (bounds.last ?? 0) + 0.01 }
     return claims
   }
 }

@@ -27,7 +27,6 @@ struct ReasonSample: CustomTestStringConvertible {
           "O",
           [
             "No fork, but", "R1 and R2 lose their disks",
-            "had been executed in view 0",
           ], []
         ), ("1y", ["R1 has lost its disk."], ["┃ R0 has crashed."]),
       ]),
@@ -281,7 +280,7 @@ struct ReasonSample: CustomTestStringConvertible {
       [("O", ["`restart R2` would end the wait, except that of bob"], [])]),
     Self(
       "idle-fault-in-remedy", "request alice append x a; crash R2; crash R3; cut REPLY *>*",
-      [("O", ["`cut REPLY *>*`. The stall does not need it, but the remedy has to end it too"], [])]
+      [("O", ["`cut REPLY *>*`. It makes no difference", "`heal`"], [])]
     ),
     Self(
       "equivocation-that-nobody-sees",
@@ -327,7 +326,7 @@ struct ReasonSample: CustomTestStringConvertible {
     Self(
       "overlapping-cuts",
       "world protocol=vr n=5 seed=568; request alice append x a; run 1s; request alice append x b; request bob append x c; run 25ms; cut *>R0; run 30ms; cut R0<>*; run 500ms; heal",
-      [("O", ["would do the same as `cut"], ["affected by `cut"])]),
+      [("O", ["Without this fault"], ["affected by `cut"])]),
     Self(
       "earlier-election",
       "world protocol=paxos n=3 seed=542; request alice append x a; equivocate R0 votes; run 85ms; duplicate R1<>R2 50%; fire R2 view-change; run 5s; heal; request bob get x",

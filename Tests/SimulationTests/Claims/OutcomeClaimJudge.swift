@@ -53,8 +53,7 @@ struct OutcomeClaimJudge {
         && view.map { holds(.inView($0), of: course) } ?? true
     case .otherIsServed(let course):
       holds(course) && course.answer != nil && subject.flatMap(facts.acceptance) == nil
-    case .laterRequestsSlower(let latency): laterLatencies.contains(latency)
-    case .laterRequestsFaster(let latency): laterLatencies.contains(latency)
+    case .laterRequestIsSlower(let latency): laterLatencies.contains(latency)
     case .laterViewsFail(let count, let end): count == failedViewCount(until: end)
     case .limitedHorizon(let end): end >= world.now
 
