@@ -98,7 +98,7 @@ class WholeLectureTest(BrowserTest):
         plain(["what-if equivocate", "outcome", f'export "{page}"'])
         for size in ((1366, 768), (390, 844)):
             self.open(page, size=size)
-            self.assertIn("get their results", self.step_through(f"equivocation-{size[0]}")[-1])
+            self.assertIn("gets a result for B", self.step_through(f"equivocation-{size[0]}")[-1])
 
     def test_the_contents_lead_to_parts_with_any_number_of_clusters(self):
         source = PICTURES / "mixed.pbft"

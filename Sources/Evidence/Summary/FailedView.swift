@@ -45,9 +45,12 @@ extension SummaryBuilder {
     let next: QuorumOverlap.Quorum? = outcome.votes.viewStarts.first { $0.quorum.view > view }?
       .quorum
     // A timeout that comes after the next view has started, or that it has not heard of, decides nothing.
-    let timers: [TimerRun] = timeline.timeouts.filter {
+    let all: [TimerRun] = timeline.timeouts.filter {
       $0.view == view && $0.end.step <= min(next?.step ?? .max, lastStep)
     }
+    // A timeout that the user has shortened says nothing about why the other timers expire.
+    let usual: [TimerRun] = all.filter { $0.timeout >= world.settings.viewChangeTimeout }
+    let timers: [TimerRun] = usual.isEmpty ? all : usual
     let heard: TimerRun? = timers.first { next?.members.contains($0.replica) ?? true }
     guard let first = heard ?? timers.first, let last = timers.last else { return nil }
     let before: World = history.world(at: first.end.step - 1)

@@ -18,7 +18,7 @@ extension SummaryBuilder {
   /// What qualifies the outcome, without being part of its result.
   var remarks: [OutcomeClaim] {
     guard outcome.ending == .settled else { return [] }
-    var claims: [OutcomeClaim?] = [excess(among: world.members.replicas)]
+    var claims: [OutcomeClaim?] = [excess(among: world.members.replicas), slowerLaterRequest]
     if let later = outcome.laterTraffic {
       if later.failedViewCount > 0 {
         claims.append(.laterViewsFail(count: later.failedViewCount, until: later.end))

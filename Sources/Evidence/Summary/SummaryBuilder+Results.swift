@@ -67,8 +67,17 @@ extension SummaryBuilder {
       Obstacle(toWholeClusterIn: before) ?? Obstacle(outdatedClientOf: rescue.answer, in: history)
     let cause: OutcomeClaim? = obstacle.map { .obstacle($0, step: before.step, nil) } ?? reason
     return Step(
-      claims: [cause, .rescue(rescue)].compactMap(\.self),
+      claims: [cause, transfer(neededBy: rescue) ?? .rescue(rescue)].compactMap(\.self),
       faults: slowing + faults(behind: obstacle, at: before.step))
+  }
+
+  /// A replica on the way to the result may have had to fetch a state, and no resend would have done.
+  private func transfer(neededBy rescue: Rescue) -> OutcomeClaim? {
+    guard let event = outcome.report[.stateFetched]?.first, event.step > rescue.event.step,
+      case .observed(let node, .transferred(let n, _)) = event.kind,
+      rescue.deliveries.contains(where: { $0.to == node && $0.event.step >= event.step })
+    else { return nil }
+    return .stateTransfer(node, checkpoint: n, at: event.time)
   }
 
   private func lateMessages(before rescue: Rescue) -> OutcomeClaim? {

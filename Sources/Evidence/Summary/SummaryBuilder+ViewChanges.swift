@@ -5,7 +5,7 @@ internal import Simulation
 extension SummaryBuilder {
   func stepThroughViewChange(of subject: RequestCourse) -> Step {
     if let step = stepOfAttackOnViewChange { return step }
-    guard let last = subject.awaitedViews.last else { return Step() }
+    guard let last = lastViewNeeded(by: subject) else { return Step() }
     let earlier: View =
       outcome.progress.viewStarts.last { $0.event.step < subject.sendStep }?.view
       ?? outcome.progress.firstView
@@ -35,6 +35,16 @@ extension SummaryBuilder {
       claims = timeouts(in: first, because: reason, leadingTo: last.view, quorum) + takeover
     }
     return Step(claims: claims, faults: blocking)
+  }
+
+  /// A further view can start while the replies are already on their way.
+  private func lastViewNeeded(by subject: RequestCourse) -> (view: View, event: TraceEvent)? {
+    let executions: [QuorumOverlap.Quorum] = subject.sequence.map(outcome.votes.executions) ?? []
+    let steps: [Int] = (subject.answer?.repliers ?? []).compactMap { replier in
+      executions.first { if case .execution(_, replier) = $0.kind { true } else { false } }?.step
+    }
+    return subject.awaitedViews.last { $0.event.step <= steps.max() ?? .max }
+      ?? subject.awaitedViews.last
   }
 
   /// What the view change does with the subject, if the question is about that.
@@ -73,6 +83,8 @@ extension SummaryBuilder {
     switch failed.obstacle {
     // A diagnosis names the next free sequence number, which says nothing about the subject.
     case nil, .missing(.notProposed, _): return need
+    // One late message of the first view may not even be the subject's.
+    case .lateMessage where isOneOfSeveral: return need
     case let obstacle?:
       // What has ended the first view says nothing about the later ones.
       let view: View? = isOneOfSeveral ? failed.view : nil

@@ -119,7 +119,10 @@ final class SummaryBuilder {
       let waitsForView: Bool = hardship(of: worst) == .viewChange
       return .otherRequest(worst, waitsForView ? worst.view : nil)
     }
-    guard subject.answer == nil else { return slowerLaterRequest }
+    // After a view change, a slower request later on is more of the same.
+    guard subject.answer == nil else {
+      return hardship(of: subject) < .viewChange ? slowerLaterRequest : nil
+    }
     // Requests that were under way before the faults say nothing about them.
     let lastFault: Instant = faults.flatMap(\.commandEvents).map(\.time).max() ?? .start
     let waiting: [ClientID] = outcome.report.requests.waiting.map(\.client)

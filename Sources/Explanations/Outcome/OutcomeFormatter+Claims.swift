@@ -82,7 +82,7 @@ extension OutcomeFormatter {
         + ObstacleFormatter(
           members: world.members.replicas, wait: outcome.waits.first, formatter: formatter
         ).clause(obstacle)
-    case .behindEarlier(let n): "the earlier \(n.label) has to execute first"
+    case .behindEarlier(let n): "the earlier \(n.label) has to commit first"
     case .noneCommits(let digests, let n, _):
       "neither \(digests.map(formatter.name).joinedAsList(with: "nor")) gets enough votes to commit at \(n.label)"
     case .regularChange(let view):

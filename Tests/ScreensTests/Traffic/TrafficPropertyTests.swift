@@ -44,7 +44,9 @@ import Testing
     driver.type("O")
     let shown = try #require(driver.model.shownOutcome)
     let caption = shown.sentences.joined(separator: " ")
-    let falseClaims = try HorizonJudge(after: driver.model.world).falseClaims(in: caption)
+    let later = shown.evidence.flatMap(\.lines).joined().firstMatch(of: #/A later request .*? s/#)
+    let falseClaims = try HorizonJudge(after: driver.model.world).falseClaims(
+      in: caption + (later?.0 ?? ""))
     #expect(falseClaims.isEmpty, "\(plan)\n\(caption)")
     let request = try #require(shown.outcome.subject?.name)
     let problems = FrameJudge.problems(ofPictureIn: driver.scene, about: request) {

@@ -45,6 +45,31 @@ import Testing
       "R0, R1 and R2 are a quorum",
       "R0, R1 and R3 are"
     ),
+    (
+      "", "load 300ms; run 1s; crash R3; run 6s; restart R3; crash R2",
+      "needs R3; R3 installs the state of checkpoint", "are resent"
+    ),
+    ("T=500ms", "load 300ms; run 2s; delay *>* 600ms", "and R3 takes over", "COMMIT arrives"),
+    (
+      "", "timeout R1 100ms; crash R3; cut alice>R0; request alice append x a",
+      "Only R0 and R2 remain in view 0, short of a quorum of 3, so R2 times out",
+      "longer than the timeout"
+    ),
+    (
+      "tentative=on", "load 300ms; run 2s; cut COMMIT *>*", "The earlier seq 6 has to commit first",
+      "y more"
+    ),
+    (
+      "", "load 300ms; run 2s; cut PRE-PREPARE R0>R3; run 1s; crash R1", "and R1 crashes",
+      "next primary"
+    ),
+    (
+      "", "load 300ms; run 2s; misbehave R3 lie-to-clients; crash R2", "bob sends F", "alice needs"
+    ),
+    (
+      "", request + "run until R2 committed 1; crash R0; crash R1; run 3s; restart R0",
+      "alice gets a result after 0.37 s", "No request is waiting"
+    ),
   ])
   func `in an outcome`(settings: String, script: String, right: String, wrong: String) throws {
     let driver = try driver(script, in: settings)
