@@ -18,8 +18,8 @@ extension MessageDiagramLog {
   /// Chooses what the screen is about.
   ///
   /// That is the chosen sequence number, or else that of a violation, or else the request that an
-  /// outcome explains, or else the one that has waited longest. While none waits, it is one that
-  /// has just finished.
+  /// outcome or a text explains, or else the one that has waited longest. While none waits, it is
+  /// one that has just finished.
   package func focus(
     in world: World, chosen: SequenceNumber? = nil, explained: RequestName? = nil
   ) -> RequestFocus {

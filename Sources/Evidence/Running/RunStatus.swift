@@ -40,6 +40,9 @@ package struct RunStatus: Sendable {
     newsPosition = NewsPosition(after: stage.newsStep ?? position.step)
     newsPosition.isShown = stage.newsStep != nil
   }
+
+  /// Whether one of the two lines describes the wait of a single request.
+  package var isAboutWait: Bool { overdueRequest != nil || details.isEmpty }
 }
 
 extension World {

@@ -72,7 +72,7 @@ final class Scene: SharedState {
   /// The request that every tab and text is about.
   private(set) lazy var focus: RequestFocus = messageLog.focus(
     in: world, chosen: chosenSequence,
-    explained: openOutcome?.shown.outcome.subject?.name ?? pointedRequest)
+    explained: openOutcome?.shown.outcome.subject?.name ?? pointedRequest ?? playback.text?.request)
 
   var focusedSequence: SequenceNumber { focus.sequence }
 

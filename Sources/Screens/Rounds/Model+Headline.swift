@@ -44,11 +44,14 @@ extension Model {
       !text.isStatus && playback.headline?.endOfNextRound != nil
       && playback.headline?.sentences == text.headlines
     if !isCovered, isUrgent || !isWithinRound && text.isDue(after: readingTime) {
+      // The old text must not choose the request of the new one.
+      playback.text = nil
       let commentary: CommentaryDrawing = commentary
       let words: RunStatusFormatter? = commentary.scene.runStatus(after: text.news)
       text.show(
         words?.headlines ?? playback.headline?.sentences ?? commentary.pausedHeadlineTexts,
         words?.details?.map { [$0] } ?? commentary.usualWaitingLineSentences, of: words?.status)
+      text.request = words?.status.isAboutWait == true ? commentary.scene.focus.request : nil
       if hasEcho, text.isStatus { text.hideBehindEcho() }
     }
     playback.text = text

@@ -10,6 +10,8 @@ struct RunText: Sendable {
   private(set) var details: [[String]] = []
   /// Whether the lines give the cluster's status, instead of a round and a wait.
   private(set) var isStatus: Bool = false
+  /// The request whose wait the lines describe; the picture stays with it for as long as they do.
+  var request: RequestName?
   private(set) var news: RunStatus.NewsPosition
   /// The wall time for which the lines have been on the screen.
   private(set) var microseconds: Int = 0
@@ -47,6 +49,7 @@ struct RunText: Sendable {
   /// An echo reports the user's command in the text's place, so the text starts afresh after it.
   mutating func hideBehindEcho() {
     news = RunStatus.NewsPosition(after: checkedStep)
+    request = nil
     step = nil
   }
 }

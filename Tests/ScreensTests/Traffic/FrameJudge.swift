@@ -11,6 +11,14 @@ struct FrameJudge {
   private var waiting: [RequestName] = []
   private var resendingClients: Set<ClientID> = []
   private var lastStep = 0
+  /// The wall time at which each request was last the one that had waited longest.
+  private var lastTurns: [RequestName: Int] = [:]
+  /// The last wall time at which no client was resending.
+  private var lastCalm = 0
+  private var now = 0
+
+  /// A text stays for 1.5 s, and keeps the picture with it; it then changes with the next step.
+  private static let maxLag = 1_900_000
 
   /// One of these is in every text about a wait.
   private static let wordsOfWait = [
@@ -19,10 +27,19 @@ struct FrameJudge {
     "fetches the state", "state transfer", "learns of",
   ]
 
-  mutating func problems(in driver: ScreenDriver) -> [String] {
-    readNewSteps(of: driver.model.history)
+  /// Must be called for every frame, with the wall time that the one before has lasted.
+  mutating func follow(_ history: History, after interval: Duration) {
+    now += interval.microseconds
+    readNewSteps(of: history)
+    if let first = waiting.first { lastTurns[first] = now }
+    if resendingClients.isEmpty { lastCalm = now }
+  }
+
+  func problems(in driver: ScreenDriver) -> [String] {
     let scene = driver.scene
-    guard let request = waiting.first ?? scene.focus.request else { return [] }
+    let recent = lastTurns.first { $0.key == scene.focus.request && now - $0.value < Self.maxLag }?
+      .key
+    guard let request = recent ?? waiting.first ?? scene.focus.request else { return [] }
     let regions = Dictionary(parts(of: driver.model, driver.size).map { ($0.name, $0.region) }) {
       $1
     }
@@ -51,7 +68,7 @@ struct FrameJudge {
       }
       if !keepers.isEmpty { problems.append("\(keepers) have not discarded seq \(last)") }
     }
-    if !resendingClients.isEmpty, !Self.wordsOfWait.contains(where: text.contains) {
+    if now - lastCalm >= Self.maxLag, !Self.wordsOfWait.contains(where: text.contains) {
       problems.append("not about the wait")
     }
     return problems

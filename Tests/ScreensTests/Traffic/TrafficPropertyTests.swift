@@ -14,15 +14,18 @@ import Testing
     var driver = try ScreenDriver(plan.settings)
     var judge = FrameJudge()
     // Every cluster of the plans is needed at any scale, so a small scale skips frames instead.
-    let judgedFrames = Set(Sweep.sample(0..<5, offset: Int(seed)))
+    // With seed 12, a text outlasts the wait that it describes, for only a few frames.
+    let judgedFrames = Set(seed == 12 ? Array(0..<5) : Sweep.sample(0..<5, offset: Int(seed)))
     var frame = 0
     driver.type("a")
     for (pause, line) in plan.commands + [(5_000, "load off")] {
       let end = driver.model.world.now + .milliseconds(pause)
       var wallMicroseconds = 0
       while driver.model.world.now < end {
-        wallMicroseconds += try #require(driver.model.tickInterval, "\(plan)").microseconds
+        let interval = try #require(driver.model.tickInterval, "\(plan)")
+        wallMicroseconds += interval.microseconds
         _ = driver.model.update(.tick)
+        judge.follow(driver.model.history, after: interval)
         frame += 1
         let problems = judgedFrames.contains(frame % 5) ? judge.problems(in: driver) : []
         try #require(problems.isEmpty, "\(plan)\n\(driver.text)")

@@ -145,7 +145,8 @@ import Testing
       in: "auth=macs", keys: "O space")
     let text = try #require(driver.model.presentation.answer).stops.map { $0.sentences[0] }.joined(
       separator: "\n")
-    #expect(text.contains(#/asks? for view 2/#), "\(text)")
+    #expect(text.contains("R0, R2 and R3 ask for view 2"), "\(text)")
+    #expect(text.contains("R1 joins the change to view 2"), "\(text)")
   }
 
   @Test func `a wait gives its times as the screen does`() throws {
