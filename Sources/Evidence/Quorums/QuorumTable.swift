@@ -129,18 +129,6 @@ public struct QuorumTable: Hashable, Sendable {
     )
   }
 
-  /// Returns the sequence number to show by default.
-  ///
-  /// This is the lowest number in `sequenceNumbers(in:)` that some correct replica has not
-  /// executed, or the highest if all have been executed.
-  public static func defaultSequence(in world: World) -> SequenceNumber {
-    let usedSequences = sequenceNumbers(in: world)
-    let correctReplicaSummaries = world.correctReplicas.map(world.summary)
-    let lastSequenceExecutedByAll = correctReplicaSummaries.map(\.lastExecuted).min() ?? .zero
-    return usedSequences.first { $0 > lastSequenceExecutedByAll } ?? usedSequences.last
-      ?? SequenceNumber(1)
-  }
-
   /// Returns the sequence numbers for which a table can be shown, in ascending order.
   ///
   /// The list includes every sequence number for which a replica's log holds a proposal, a vote or

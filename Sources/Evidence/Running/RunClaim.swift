@@ -56,7 +56,7 @@ package indirect enum RunClaim: Sendable {
   case cause(Wait)
   case conflict(Conflict)
   case obstacle(Obstacle)
-  /// The client has not resent yet; the time is that of its timer, if that makes it resend to all (§4.1).
+  /// The time is that of the timer which makes the client resend to all for the first time (§4.1).
   case waits(ClientID, resendTime: Instant?)
   case resent(ClientID, isToAll: Bool)
   case timersRun([ReplicaID])

@@ -41,11 +41,12 @@ struct RunStageFinder {
   func stage(ofWaitFor request: OpenRequest) -> Stage {
     let client: Client = world.clients[request.name.client.index]
     if let stage = awaitedView(since: request.sendStep).flatMap(viewChange) { return stage }
-    if isNewsOfRecovery(since: request.sendStep), var stage = stageOfNews {
-      stage.details = resolvedConflict.map { [$0] } ?? []
+    // During a recovery, the missing votes change faster than a line about them could be read.
+    let recovery: Stage? = isNewsOfRecovery(since: request.sendStep) ? stageOfNews : stateFetch
+    if var stage = recovery {
+      stage.details = [resolvedConflict ?? .waits(client.id, resendTime: nil)]
       return stage
     }
-    if let stateFetch { return stateFetch }
     let resendsToAll: Bool =
       !world.rulesOff.contains(.rebroadcast) && world.fault(of: client.id) == nil
     guard client.retryCount > 0 else {
@@ -74,7 +75,7 @@ struct RunStageFinder {
     if case .fullLog = obstacle, !lostCheckpoints.isEmpty { reason = .linkFaults(lostCheckpoints) }
     var claims: [RunClaim] = ([stage.headline] + stage.details).filter {
       switch $0 {
-      case .cause, .conflict, .overdue, .timersRun, .slowResults, .linkFaults: false
+      case .cause, .conflict, .overdue, .timersRun, .slowResults, .linkFaults, .waits(_, nil): false
       default: true
       }
     }

@@ -92,6 +92,11 @@ import Testing
       text.contains(#/new primary\. . was prepared, and keeps the number; . loses it/#), "\(text)")
   }
 
+  @Test func `a new view has a second line that stays true while its votes arrive`() throws {
+    let text = try texts(after: "a", "c").joined(separator: "\n")
+    #expect(text.contains(#/as the new primary\. \w+ waits for a result\.\n/#), "\(text)")
+  }
+
   @Test func `a former primary learns that it is a backup`() throws {
     let texts = try texts(after: "a", "c", "c")
     #expect(

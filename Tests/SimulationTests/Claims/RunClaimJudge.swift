@@ -49,9 +49,10 @@ struct RunClaimJudge {
         }
     case .conflict(let conflict): return holds(conflict)
     case .obstacle(let obstacle): return facts.shows(obstacle, in: world)
+    case .waits(let client, nil): return resendCount(of: client) != nil
     case .waits(let client, let time):
       return resendCount(of: client) == 0
-        && (time == nil || facts.lastStart(of: .retry, at: .client(client))?.due == time)
+        && facts.lastStart(of: .retry, at: .client(client))?.due == time
     case .resent(let client, _): return resendCount(of: client) ?? 0 > 0
     case .timersRun(let ids):
       return ids.allSatisfy {
