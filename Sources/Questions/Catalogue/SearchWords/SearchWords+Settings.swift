@@ -166,7 +166,10 @@ extension SearchWords {
         does a read have to be ordered
         """),
     "replies=quorum": SearchWords(
-      phrasings: "the client waits for more replies",
+      phrasings: """
+        the client waits for more replies
+        replies=quorum: a client needs 2f + 1 matching replies
+        """,
       related: "the client waits for all replies"),
     "digest-replies=on": SearchWords(
       phrasings: "only one replica sends the full result and the rest send hashes",
