@@ -68,7 +68,7 @@ extension MirroredTerminal {
       let low = "h=\(replica.lowWatermark.number)"
       let high = "H=\(replica.highWatermark.number)"
       #expect(lines.contains { $0.contains(low) && $0.contains(high) }, "\(context)")
-      let cells = log.matches(of: #/[A-G] ?([−=≡✓]|pre-prep|prepared|committed|executed)/#)
+      let cells = log.matches(of: #/[A-G] {0,2}([−=≡✓]|pre-prep|prepared|committed|executed)/#)
       let hasEntries =
         replica.lastExecuted > .zero || replica.log.slots.contains { $0.prePrepare != nil }
       #expect(cells.isEmpty != hasEntries, "\(context)")

@@ -189,7 +189,7 @@ private struct AskedFault {
       }
     }
     let name = world.settings.protocol
-    if words.contains("timed out") {
+    if words.contains("have sent their") {
       let primary = history.world(at: start).currentPrimary
       return world.correctReplicas.filter { $0 != primary }.allSatisfy { id in
         hasSent(id) { $0.kind == name.viewChangeKinds[0] }

@@ -68,12 +68,19 @@ import Testing
     explain: (World) -> Reason?
   ) -> Int {
     let formatter = EventFormatter(world)
-    let originalExplanation = explain(world).map(formatter.sentence)
+    // A sentence rounds the time of the next event, which a short `run` changes only slightly.
+    func nextTimes(_ reason: Reason) -> [Instant] {
+      if case .next(let time) = reason.fact { [time] } else { reason.causes.flatMap(nextTimes) }
+    }
+    func explanation(in world: World) -> String? {
+      explain(world).map { "\(formatter.sentence($0)) \(nextTimes($0).map(\.microseconds))" }
+    }
+    let originalExplanation = explanation(in: world)
     for remedy in remedies {
       var worldCopy = world
       do {
         _ = try worldCopy.perform(remedy)
-        if explain(worldCopy).map(formatter.sentence) == originalExplanation {
+        if explanation(in: worldCopy) == originalExplanation {
           fail(
             "\(waitDescription): \(remedy.text) changes nothing of: \(originalExplanation ?? "")",
             seed)
