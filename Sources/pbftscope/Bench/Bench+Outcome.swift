@@ -9,24 +9,12 @@ extension Bench {
     ("five-replicas", "b5\r"), ("lost-checkpoints", "blose che\r"), ("slow-primary", "d"),
   ]
 
-  /// Questions with three faults, whose reasons end with the time without them.
-  private static let questionsWithReasons: [(name: String, keys: String)] = [
-    ("view-change", "c1d2d"), ("one-view", "3e1d2d"), ("left-behind", "3f1d2d"),
-  ]
-
   /// The bar at the left edge of an outcome's caption.
   private static let captionBar: String = String(Glyphs.unicode.marginBar)
 
-  /// Prints the time from the key `O` to the frame with the result or with its reason, at 80x24.
+  /// Prints the time from the key `O` to the frame with the result, at 80x24.
   func measureOutcomes(_ name: String) throws {
-    try measure(Self.questions, as: name, until: Self.captionBar)
-    try measure(Self.questionsWithReasons, as: name + "-reason", until: "Without")
-  }
-
-  private func measure(
-    _ questions: [(name: String, keys: String)], as name: String, until text: String
-  ) throws {
-    for question in questions where begins("\(name)-\(question.name)") {
+    for question in Self.questions where begins("\(name)-\(question.name)") {
       var times: [Double] = []
       for _ in 0..<5 {
         let scratch: ScratchFolder = try ScratchFolder()
@@ -37,7 +25,7 @@ extension Bench {
         terminal.read(for: .seconds(1.5))
         let start: ContinuousClock.Instant = ContinuousClock.now
         terminal.type("O")
-        guard terminal.read(for: .seconds(60), until: text) else {
+        guard terminal.read(for: .seconds(60), until: Self.captionBar) else {
           return reportNotMeasured(name, "no outcome came")
         }
         times.append(Self.seconds(since: start) * 1_000)
