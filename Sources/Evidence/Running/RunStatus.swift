@@ -20,6 +20,8 @@ package struct RunStatus: Sendable {
   package let overdueRequest: RequestName?
   /// What keeps the whole cluster from serving that request.
   package let obstacle: Obstacle?
+  /// The request in focus, if one of the two lines describes its wait.
+  package private(set) var describedRequest: RequestName?
   /// The position once this status is on the screen.
   package private(set) var newsPosition: NewsPosition
 
@@ -39,10 +41,9 @@ package struct RunStatus: Sendable {
     details = obstacle.map { finder.details(of: stage, behind: $0) } ?? stage.details
     newsPosition = NewsPosition(after: stage.newsStep ?? position.step)
     newsPosition.isShown = stage.newsStep != nil
+    let isAboutWait: Bool = overdue != nil || details.isEmpty
+    if isAboutWait { describedRequest = focus.request }
   }
-
-  /// Whether one of the two lines describes the wait of a single request.
-  package var isAboutWait: Bool { overdueRequest != nil || details.isEmpty }
 }
 
 extension World {

@@ -51,7 +51,6 @@ extension Model {
       text.show(
         words?.headlines ?? playback.headline?.sentences ?? commentary.pausedHeadlineTexts,
         words?.details?.map { [$0] } ?? commentary.usualWaitingLineSentences, of: words?.status)
-      text.request = words?.status.isAboutWait == true ? commentary.scene.focus.request : nil
       if hasEcho, text.isStatus { text.hideBehindEcho() }
     }
     playback.text = text

@@ -11,7 +11,7 @@ struct RunText: Sendable {
   /// Whether the lines give the cluster's status, instead of a round and a wait.
   private(set) var isStatus: Bool = false
   /// The request whose wait the lines describe; the picture stays with it for as long as they do.
-  var request: RequestName?
+  private(set) var request: RequestName?
   private(set) var news: RunStatus.NewsPosition
   /// The wall time for which the lines have been on the screen.
   private(set) var microseconds: Int = 0
@@ -42,6 +42,7 @@ struct RunText: Sendable {
     headlines = newHeadlines
     details = newDetails
     isStatus = status != nil
+    request = status?.describedRequest
     news = status?.newsPosition ?? RunStatus.NewsPosition(after: checkedStep)
     step = checkedStep
   }
