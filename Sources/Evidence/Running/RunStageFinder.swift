@@ -204,17 +204,19 @@ struct RunStageFinder {
     guard !waiting.isEmpty else { return nil }
     let asked: [(id: ReplicaID, cause: ViewChangeCause)] = events.compactMap(\.action).compactMap {
       guard case .askForView(view, let cause) = $0.kind, let id = $0.replica else { return nil }
-      return waiting.contains(id) ? (id, cause) : nil
+      // A replica that has moved on since still counts, or the number that timed out would fall.
+      return world.correctReplicas.contains(id) ? (id, cause) : nil
     }
     let first: ViewChangeCause = asked.first?.cause ?? .joinedOtherReplicas
     let askers: [ReplicaID] =
-      first == .joinedOtherReplicas ? waiting : asked.filter { $0.cause == first }.map(\.id)
+      first == .joinedOtherReplicas
+      ? waiting : asked.filter { $0.cause == first }.map(\.id).uniqued()
     let backups: [ReplicaID] = world.members.replicas.filter {
       $0 != primary(of: self.view(before: view))
     }
     let change: RunClaim.ViewChange = RunClaim.ViewChange(
       view: view, askers: askers, cause: first, areAllBackups: askers.sorted() == backups,
-      joiners: asked.filter { $0.cause == .joinedOtherReplicas }.map(\.id))
+      joiners: asked.filter { $0.cause == .joinedOtherReplicas }.map(\.id).uniqued())
     let reason: RunClaim? = first == .timeout ? unresolvedConflict(before: view) ?? cause : nil
     return Stage(
       headline: .viewChange(change), details: [reason, votes(for: view)].compactMap(\.self))

@@ -97,6 +97,19 @@ import Testing
     #expect(text.contains(#/as the new primary\. \w+ waits for a result\.\n/#), "\(text)")
   }
 
+  @Test func `the number of replicas that have timed out never falls`() throws {
+    var driver = try ScreenDriver("n=7")
+    driver.pressKeys("a")
+    _ = watch(&driver, seconds: 2)
+    driver.pressKeys("e 1 c")
+    let texts = watch(&driver, seconds: 60).map(\.text)
+    let first = try #require(
+      texts.firstIndex { $0.hasPrefix("5 replicas time out, and ask for view 1") }, "\(texts)")
+    let later = texts[first...].filter { $0.contains("ask for view 1") }
+    #expect(later.allSatisfy { $0.hasPrefix("5 replicas") }, "\(texts)")
+    #expect(texts.contains { $0.contains("for view 2") }, "\(texts)")
+  }
+
   @Test func `a former primary learns that it is a backup`() throws {
     let texts = try texts(after: "a", "c", "c")
     #expect(
