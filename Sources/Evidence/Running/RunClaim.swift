@@ -31,7 +31,7 @@ package indirect enum RunClaim: Sendable {
   }
 
   // Steady states
-  case serving(View)
+  case inView(View)
   case noneOverdue(interval: Duration)
   /// The latest result has taken longer than usual, and no replica has asked for a view meanwhile.
   case slowResults(hasResend: Bool)

@@ -35,7 +35,7 @@ struct RunStageFinder {
       return stage
     }
     if let stage = stageOfNews ?? stateFetch { return stage }
-    return slowResults ?? Stage(headline: .serving(world.clusterView.view), details: steadyDetails)
+    return slowResults ?? Stage(headline: .inView(world.clusterView.view), details: steadyDetails)
   }
 
   func stage(ofWaitFor request: OpenRequest) -> Stage {

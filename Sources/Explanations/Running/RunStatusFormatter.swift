@@ -37,7 +37,7 @@ package final class RunStatusFormatter {
 
   private func clauses(_ claim: RunClaim) -> [String] {
     switch claim {
-    case .serving(let view): ["the cluster serves requests in \(formatter.label(view))"]
+    case .inView(let view): ["the cluster is in \(formatter.label(view))"]
     case .noneOverdue(let interval):
       ["the clients send a request every \(interval.textInLargestUnit), and none is overdue"]
     case .slowResults(hasResend: false):

@@ -97,7 +97,8 @@ import Testing
     driver.pressKeys("c")
     lines += driver.headlines { $0.model.world.replicas[3].enteredView == View(1) }
     let subjects = [
-      "keep coming", "serves requests", "Checkpoint 5", "R0 crashes", "R0 has crashed", "resends",
+      "keep coming", "cluster is in view 0", "Checkpoint 5", "R0 crashes", "R0 has crashed",
+      "resends",
       "R1 and R2 time out", "backups time out", "starts view 1",
     ]
     #expect(

@@ -9,7 +9,7 @@ struct RunClaimJudge {
 
   func holds(_ claim: RunClaim) -> Bool {
     switch claim {
-    case .serving(let view): return view == facts.view && longestWait <= usualLatency
+    case .inView(let view): return view == facts.view && longestWait <= usualLatency
     case .noneOverdue(let interval):
       return facts.commands.contains(.load(every: interval)) && longestWait <= usualLatency
     case .slowResults(let hasResend): return holdsSlowResults(hasResend: hasResend)
