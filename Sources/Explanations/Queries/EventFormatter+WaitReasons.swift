@@ -51,6 +51,8 @@ extension EventFormatter {
     switch fact {
     case .requestMissing(let request, let primary, _):
       "\(terms.primary) \(primary) does not have \(request)"
+    case .primary(let primary, let view, .elsewhere(let own, let isActive)):
+      "\(primaryPhrase(primary, view)) \(self.describe(.elsewhere(own, isActive: isActive)))"
     case .primary(let primary, _, let problem):
       "the \(terms.primary) \(primary) \(self.describe(problem))"
     case .notProposed(let primary, _, let n):

@@ -149,6 +149,12 @@ import Testing
     #expect(text.contains("R1 joins the change to view 2"), "\(text)")
   }
 
+  @Test func `the next primary is not called the primary of the view that it is still in`() throws {
+    let formatter = try driver("crash R0", in: "protocol=vr", keys: "").scene.formatter
+    let fact = Reason.Fact.primary(ReplicaID(1), View(1), .elsewhere(View(0), isActive: true))
+    #expect(formatter.briefDescription(fact) == "R1, the primary of view 1, is in view 0")
+  }
+
   @Test func `a wait gives its times as the screen does`() throws {
     var driver = try driver(Self.request + "cut R3<>*; run 10s; heal", keys: "")
     let answer = driver.plainAnswer("why R3 executed 1")
