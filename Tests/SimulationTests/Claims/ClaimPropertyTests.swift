@@ -75,7 +75,7 @@ import Testing
         }
       }
     }
-    expectTested(["serving", "noneOverdue", "checkpoint", "waits", "resent", "viewChange"], counts)
+    expectTested(["inView", "noneOverdue", "checkpoint", "waits", "resent", "viewChange"], counts)
   }
 
   private func expectTested(_ names: [String], _ counts: [String: Int]) {
