@@ -41,10 +41,10 @@ let hotUnlessFast: [SwiftSetting] = hot + flags("-Onone", if: .when(traits: ["Fa
 let warm: [SwiftSetting] =
   common + flags("-Osize", "-disable-cmo") + flags("-Onone", if: .when(traits: ["FastBuild"]))
 
-/// For the wordings and the search, which run after every character that is typed into a menu.
+/// For the What if menu's search, which runs after every character that is typed.
 let warmInAllBuilds: [SwiftSetting] = common + flags("-Osize", "-disable-cmo")
 
-/// For the screens, their menu and the exports, which take longer to optimise than their tests gain by it.
+/// For the screens and the exports, which take longer to optimise than their tests gain by it.
 let coldInTests: [SwiftSetting] = warm + flags("-Onone", if: .when(traits: ["TestBuild"]))
 
 /// For sentences, parsers, subcommands and tests.
@@ -93,7 +93,7 @@ let package = Package(
       name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: warmInTests),
     .target(
       name: "PromptLanguage", dependencies: ["PBFT", "Simulation", "Language"],
-      swiftSettings: warmInAllBuilds),
+      swiftSettings: warm),
     .target(
       name: "Explanations",
       dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
@@ -128,7 +128,7 @@ let package = Package(
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
       ],
-      swiftSettings: coldInTests),
+      swiftSettings: warmInAllBuilds),
     .target(name: "Cells", swiftSettings: hot),
     .target(
       name: "Screens",
@@ -141,7 +141,7 @@ let package = Package(
       name: "RunExport",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "FileFormats",
-        "PromptLanguage", "Cells", "Screens",
+        "Questions", "Cells", "Screens",
       ],
       exclude: ["Assets"], swiftSettings: coldInTests, plugins: ["EmbedFiles"]),
     // macOS uses its own ncurses, because Homebrew's headers clash with those in the Darwin module.

@@ -93,7 +93,7 @@ struct PatternMatcher {
     term.isPunctuation || ignoredWords.contains(term.text)
   }
 
-  func hasOnlyFillers(from position: Int) -> Bool {
+  private func hasOnlyFillers(from position: Int) -> Bool {
     terms[position...].allSatisfy(isSkippable)
   }
 

@@ -65,11 +65,6 @@ struct Phrasing: Sendable {
     self.init(helpTopic, verbs, [], patterns.map(CommandPattern.init))
   }
 
-  /// Creates a set of wordings that have no verb in common, so each pattern describes the whole line.
-  init(ignoring ignoredWords: Set<String>, _ tables: [KeyValuePairs<String, MatchAction>]) {
-    self.init("", "", ignoredWords, tables.flatMap { $0.map(CommandPattern.init) })
-  }
-
   private init(
     _ helpTopic: String, _ verbs: String, _ ignoredWords: Set<String>, _ patterns: [CommandPattern]
   ) {

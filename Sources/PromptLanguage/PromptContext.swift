@@ -1,5 +1,5 @@
 package import Language
-package import PBFT
+internal import PBFT
 package import Simulation
 
 /// The current state needed to interpret a typed line, such as which replica `primary` means and
@@ -19,8 +19,6 @@ package struct PromptContext: Sendable {
   /// The name of the current tab, as written in the `show` command.
   package var currentTabName: String = "cluster"
 
-  /// The replicas that "a backup" avoids, because another part of a question is about them.
-  package var replicasInUse: [ReplicaID] = []
   /// Whether the line will run in a state that is not known yet, as in a file or after a `;`.
   var isStateUnknown: Bool = false
 
@@ -61,13 +59,7 @@ package struct PromptContext: Sendable {
     case "replicas": names(members)
     case "primary": names(members.filter { $0 == primary })
     case "backups": names(primary == nil ? [] : backups)
-    case "backup": names(primary == nil ? [] : unusedBackups.suffix(1))
-    case "twobackups":
-      names(primary == nil || unusedBackups.count < 2 ? [] : unusedBackups.suffix(2))
-    case "successor": names(world.map { [$0.nextPrimary] } ?? [])
-    case "clients": vocabulary.clients.filter { !$0.isAdministrator }.map(\.description)
-    case "proposal": world.map { [$0.settings.protocol.proposalKind.rawValue] } ?? []
-    case "votes": voteKinds.map(\.rawValue)
+    case "backup": names(primary == nil ? [] : backups.suffix(1))
     case "running": names(runningMembers)
     case "crashed": names(vocabulary.replicas.filter { world?.isCrashed($0) == true })
     case "byzantine": names(vocabulary.replicas.filter { world?.firstActiveFault(of: $0) != nil })
@@ -126,17 +118,6 @@ package struct PromptContext: Sendable {
   private var backups: [ReplicaID] {
     let primary: ReplicaID? = primary
     return runningMembers.filter { $0 != primary }
-  }
-
-  /// PREPARE is a vote only in PBFT.
-  private var voteKinds: [Message.Kind] {
-    guard let name = world?.settings.protocol else { return [] }
-    return name == .pbft ? [.prepare, .commit] : [name.commitVoteKind]
-  }
-
-  private var unusedBackups: [ReplicaID] {
-    let unused: [ReplicaID] = backups.filter { !replicasInUse.contains($0) }
-    return unused.isEmpty ? backups : unused
   }
 
   /// The correct backups that must time out to start a view change.

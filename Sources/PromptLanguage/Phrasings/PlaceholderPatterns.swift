@@ -12,7 +12,7 @@ enum PlaceholderPatterns {
     let tables: [Table] = [
       namePhrases, timeAndNumberPhrases, linkPhrases, requestPhrases, settingPhrases,
     ]
-    for table in tables + descriptionPhrases {
+    for table in tables {
       for (name, forms) in table { patternsByName[name] = forms.map(CommandPattern.init) }
     }
     return patternsByName
@@ -195,7 +195,6 @@ enum PlaceholderPatterns {
       "TABNUMBER": TabSelection.tabNames.enumerated().map {
         CommandPattern("\($0 + 1)", .commands($1))
       },
-      "LETTER": patterns((0..<26).map(DigestShortNames.name)),
       "RULE": patterns(Rule.allCases.map(\.name)),
       "TIMER": patterns(TimerName.allCases.map(\.keyword)),
       "SETTINGNAME": patterns(Setting.allCases.map(\.keyword)),

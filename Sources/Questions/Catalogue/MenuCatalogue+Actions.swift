@@ -1,5 +1,4 @@
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// The items that run the cluster, repair it, undo and start over.
@@ -11,7 +10,7 @@ extension MenuCatalogue {
         .toggleLoad, "traffic", hasTraffic ? "stop the traffic" : "start continuous traffic",
         words: .traffic,
         "Under traffic, the clients send a request every 300 ms, and the watermarks move."
-      ).onFirstPage(at: 6),
+      ).listed(under: .clients),
       actionItem(
         .undo, "undo", "undo the last command", words: .undo,
         "The cluster returns to the moment before your last command or question."),
@@ -29,7 +28,8 @@ extension MenuCatalogue {
     _ explanation: String
   ) -> MenuItem {
     MenuItem(
-      title: title, tag: tag, searchWords: words, explanation: explanation, effect: .action(action),
+      group: .undo, title: title, tag: tag, searchWords: words, explanation: explanation,
+      effect: .action(action),
       prominence: .featured)
   }
 
@@ -48,9 +48,10 @@ extension MenuCatalogue {
     guard !commands.isEmpty else { return [] }
     return [
       MenuItem(
-        title: "repair everything", titleKind: .imperative, tag: "repair", searchWords: .repairAll,
+        group: .undo, title: "repair everything", titleKind: .imperative, tag: "repair",
+        searchWords: .repairAll,
         explanation: "Every fault ends. What the faults have already caused remains.",
-        effect: .commands(commands), endsEveryFault: true)
+        effect: .commands(commands), isRepair: true)
     ]
   }
 }

@@ -1,7 +1,6 @@
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// The entries for the faults that are in force, with their present values.
@@ -24,10 +23,10 @@ extension MenuCatalogue {
   /// Returns the entry with fields whose only lasting fault is this one, if there is one.
   static func entry(for fault: Command, in context: QuestionContext) -> MenuItem? {
     let catalogue = MenuCatalogue(Subject(of: fault, or: context.replica), in: context)
-    let sections: [Section] = [.common, .link, .faults, .byzantine, .clients, .combined]
+    let sections: [Section] = [.common, .faults, .byzantine, .clients, .combined]
     return sections.lazy.flatMap(catalogue.items(in:)).first { item in
       let faults = item.commands.filter(\.isLastingFault)
-      let hasFurtherSteps = item.group == .combined && item.situation != nil
+      let hasFurtherSteps = item.isCombined && item.situation != nil
       let hasFields = item.wording != nil
       let givesOnlyThisFault = faults.count == 1 && faults[0].isSameFault(as: fault)
       return hasFields && !hasFurtherSteps && givesOnlyThisFault
@@ -67,24 +66,28 @@ extension MenuCatalogue.Subject {
   fileprivate init(of fault: Command, or selected: ReplicaID) {
     self.init(replica: selected)
     switch fault {
-    case .crash(let id), .silence(let id), .equivocate(let id, _), .twin(let id, _):
+    case .crash(let id), .silence(let id), .twin(let id, _): set(.replica(id))
+    case .equivocate(let id, let equivocation):
       set(.replica(id))
+      peer = equivocation.deceivedReplica
+      if equivocation.shares.count == 2 { audiences = equivocation.shares.map(\.replicas) }
     case .misbehave(let id, let specification):
       set(.replica(id))
       parameters[specification.kind] = specification.parameter
       target = specification.target
     case .misbehaveClient(let id, let behaviour):
       client = id
-      if case .slow(let time) = behaviour { chosenTime = time }
+      if case .slow(let time) = behaviour { self.time = time }
       if case .onlyTo(let recipient) = behaviour { peer = recipient }
     case .partition(let groups): self.groups = groups
-    case .delay(_, let time), .jitter(_, let time): chosenTime = time
+    case .delay(_, let time), .jitter(_, let time): self.time = time
     default: break
     }
     let ends = [fault.linkPattern?.from, fault.linkPattern?.to].compactMap(\.self)
     let replicas = ends.compactMap(\.replicaID)
     if let first = replicas.first { set(.replica(first)) }
     if replicas.count == 2 { peer = replicas[1] }
+    if fault.linkPattern?.bothWays == false { direction = .from }
     for case .client(let id) in ends { client = id }
   }
 }

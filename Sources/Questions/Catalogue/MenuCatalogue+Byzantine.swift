@@ -2,7 +2,6 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// The items that make a replica break the protocol.
@@ -15,37 +14,31 @@ extension MenuCatalogue {
     let forged: Forgery.Content =
       world.settings.protocol.usesCrashTolerantSyntax(for: .commit)
       ? .told(.commit, Forgery.CrashTolerantFields(view, n)) : .commit(view, n, .bogus)
-    let deceived = subject.peer ?? world.members.replicas.last { $0 != id } ?? id
-    let shares = EquivocationPlan.shares(of: id, against: deceived, in: world)
     let recipient = subject.peer ?? world.machines.first { $0 != id } ?? id
     let faulty: ReplicaID = replicaToRepair { world.firstActiveFault(of: $0) != nil }
-    return FaultKind.all(under: world.settings).map(item) + [
-      item(
-        "equivocate to one",
-        "\(field(id)) deceives one \(terms.backup), \(field(deceived, as: FieldValue.peer))",
-        [.equivocate(id, Equivocation(shares: shares))]
-          + (countsCommands ? [] : world.requestsForEquivocation),
-        title: "\(name(id)) deceives one \(terms.backup)",
-        words: .deceiveOne, "One replica gets a different request for the same sequence number."),
-      item(
-        "twin", "\(field(id)) runs as two copies",
-        [
-          .twin(
-            id, [Array(others.prefix(others.count / 2)), Array(others.dropFirst(others.count / 2))])
-        ], words: .twin,
-        "Two copies share one key, and each talks to half of the others. That is one Byzantine replica."
-      ),
-      item(
-        "forge", "\(field(id)) makes up one message for \(field(recipient, as: FieldValue.peer))",
-        [.forge(Forgery(from: id, to: .replica(recipient), content: forged))],
-        title: "\(name(id)) makes up one message",
-        words: .forgedMessage,
-        "It sends the message in its own name, to one recipient."),
-      item(
-        "honest", "\(field(faulty)) stops misbehaving", [.honest(faulty)],
-        isRepair: world.firstActiveFault(of: faulty) != nil,
-        "It still counts as faulty, because its earlier messages remain."),
-    ]
+    let items =
+      FaultKind.all(under: world.settings).map(item) + [
+        item(
+          "twin", "\(field(id)) runs as two copies",
+          [
+            .twin(
+              id,
+              [Array(others.prefix(others.count / 2)), Array(others.dropFirst(others.count / 2))])
+          ], words: .twin,
+          "Two copies share one key, and each talks to half of the others. That is one Byzantine replica."
+        ),
+        item(
+          "forge", "\(field(id)) makes up one message for \(field(recipient, as: FieldValue.peer))",
+          [.forge(Forgery(from: id, to: .replica(recipient), content: forged))],
+          title: "\(name(id)) makes up one message",
+          words: .forgedMessage,
+          "It sends the message in its own name, to one recipient."),
+        item(
+          "honest", "\(field(faulty)) stops misbehaving", [.honest(faulty)],
+          isRepair: world.firstActiveFault(of: faulty) != nil,
+          "It still counts as faulty, because its earlier messages remain."),
+      ]
+    return items.map { $0.listed(under: .byzantine) } + [deceivingOneItem]
   }
 
   private func item(for kind: FaultKind) -> MenuItem {
@@ -69,6 +62,7 @@ extension MenuCatalogue {
       [.misbehave(replica, fault)], title: "\(name) \(kind.title(under: world.settings))",
       words: SearchWords.byFault[kind] ?? .none,
       "The replica \(kind.explanation(under: world.settings)).")
+    entry.keywords = isInViewChange ? "byzantine, lies, view change" : "byzantine"
     entry.lateStartReason = isNext ? nil : kind.deferralReason(for: replica, in: world)
     entry.prominence =
       entry.lateStartReason != nil ? .specialised : kind == .lieToClients ? .featured : .ordinary
@@ -80,13 +74,12 @@ extension MenuCatalogue {
     guard case .misbehave(_, let usual) = command(for: kind, at: replica) else {
       return FaultSpecification(kind)
     }
-    let typedTarget = kind == .withhold ? subject.peer.map { FaultTarget(to: [.replica($0)]) } : nil
     return FaultSpecification(
       kind, subject.parameters[kind] ?? usual.parameter,
-      target: subject.target ?? typedTarget ?? usual.target)
+      target: subject.target ?? usual.target)
   }
 
-  /// Returns the usual command for a fault, with any client or time that was typed.
+  /// Returns the usual command for a fault, with the selected client.
   private func command(for kind: FaultKind, at replica: ReplicaID) -> Command {
     // By default, these faults deceive the replicas above n / 2, and the last of four has no such peer.
     if [.twoFaced, .twoNewViews].contains(kind), world.machines.count == 4,
@@ -95,13 +88,9 @@ extension MenuCatalogue {
       let target: FaultTarget = FaultTarget(to: [.replica(world.machines[1])])
       return .misbehave(replica, FaultSpecification(kind, target: target))
     }
-    let parameter: FaultSpecification.Parameter? =
-      switch kind.parameterForm {
-      case .client: subject.client.map { .client($0) }
-      case .time: typedTime.map { .time($0) }
-      default: nil
-      }
-    return parameter.map { .misbehave(replica, FaultSpecification(kind, $0)) }
-      ?? kind.suggestion(for: replica, in: world)
+    guard case .client = kind.parameterForm, let client = subject.client else {
+      return kind.suggestion(for: replica, in: world)
+    }
+    return .misbehave(replica, FaultSpecification(kind, .client(client)))
   }
 }

@@ -1,7 +1,6 @@
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// The items that make a client break the protocol.
@@ -13,16 +12,14 @@ extension MenuCatalogue {
       ?? (world.clients.first { world.fault(of: $0.id) != nil } ?? world.clients.first {
         $0.outstandingRequest == nil && !$0.id.isAdministrator
       } ?? world.clients[0]).id
-    let delay: Duration = typedTime ?? .seconds(3)
+    let delay: Duration = subject.time ?? .seconds(3)
     let faults: [(fault: ClientFault, words: SearchWords, explanation: String)] = [
       (
         .onlyTo(subject.peer ?? world.lastBackup), .requestToBackup,
         "That \(terms.backup) must forward the request to the \(terms.primary)."
       ),
       (.mute, .muteClient, "The client keeps its requests to itself."),
-      (
-        .slow(delay), .slowClient, "The client sends every message \(delay.textInLargestUnit) late."
-      ),
+      (.slow(delay), .none, "The client sends every message \(delay.textInLargestUnit) late."),
       (.oldTimestamps, .oldTimestamps, "The client replays the timestamp of its previous request."),
       (
         .twoOperations, .twoOperations,
@@ -49,14 +46,15 @@ extension MenuCatalogue {
     return faults.filter { $0.fault.validationError(under: world.settings) == nil }.map {
       fault, words, explanation in
       let isToBackup: Bool = fault == faults[0].fault
-      return item(
+      var entry = item(
         fault.keyword,
         "client \(field(client)) \(predicate(for: fault))", [.misbehaveClient(client, fault)],
         title: "client \(client) "
           + (isToBackup
             ? "sends its request to a \(terms.backup)" : fault.title(under: world.settings)),
-        words: words,
-        explanation)
+        words: words, explanation)
+      entry.keywords = isToBackup ? "" : "byzantine"
+      return entry
     } + [
       item(
         "honest", "client \(field(client)) stops misbehaving", [.honestClient(client)],

@@ -1,17 +1,24 @@
 internal import Evidence
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// The items for common questions that take several faults, or a fault at a certain moment.
 extension MenuCatalogue {
   var combinedItems: [MenuItem] {
-    crashItems + networkItems + orderItems + (world.supports(.certificates) ? pbftItems : [])
+    let hasCertificates = world.supports(.certificates)
+    let groups: KeyValuePairs<MenuItem.Group, [MenuItem]> = [
+      .crashes: crashItems + (hasCertificates ? [mixedFaultsItem] : []),
+      .viewChanges: viewChangeItems + (hasCertificates ? certificateItems : []),
+      .network: networkItems + (hasCertificates ? messageOrderItems : []),
+      .byzantine: orderItems + (hasCertificates ? collusionItems : []),
+      .clients: hasCertificates ? [checkpointItem] : [],
+    ]
+    return groups.flatMap { group, items in items.map { $0.listed(under: group) } }
   }
 
   private var tooMany: Int { world.cluster.faultsTolerated + 1 }
-  private var tooManyInWords: String { QuestionText.numbers[tooMany] }
+  private var tooManyInWords: String { QuestionToken.numbers[tooMany] }
   private var backups: [ReplicaID] { world.correctReplicas.filter { $0 != primary } }
   private var backup: ReplicaID { selectedBackup(or: world.lastBackup) }
   private var backupField: QuestionSentence { field(backup, as: FieldValue.backup) }
@@ -63,16 +70,26 @@ extension MenuCatalogue {
         "Messages that it has already sent still arrive."
       ).featured.withOwnMoment,
       item(
+        "successor", "the \(terms.primary) and the next \(terms.primary) crash",
+        [.crash(primary), .crash(nextPrimary)], needs: .request,
+        words: .twoPrimariesCrash,
+        "The cluster recovers only if it tolerates two faults."),
+      item(
+        "power cut", "every replica crashes and restarts",
+        world.correctReplicas.map(Command.crash) + world.correctReplicas.map(Command.restart),
+        needs: .preparedRequest, words: .powerCut,
+        "Each replica reloads what it has written to its disk."),
+    ]
+  }
+
+  private var viewChangeItems: [MenuItem] {
+    [
+      item(
         "view change", "the \(terms.primary) is replaced in the middle of a request", [],
         needs: .viewChangeWithRequest,
         words: .viewChangeDuringRequest,
         "The new \(terms.primary) must propose the request again."
       ).withOwnMoment,
-      item(
-        "successor", "the \(terms.primary) and the next \(terms.primary) crash",
-        [.crash(primary), .crash(nextPrimary)], needs: .request,
-        words: .twoPrimariesCrash,
-        "The cluster recovers only if it tolerates two faults."),
       item(
         "successor", "the new \(terms.primary) \(nextPrimary) is silent", [.silence(nextPrimary)],
         needs: .startedViewChange,
@@ -89,11 +106,6 @@ extension MenuCatalogue {
         [.crash(nextPrimary)], needs: .startedViewChange,
         words: .newPrimaryCrashes, "The others time out again."
       ).withOwnMoment,
-      item(
-        "power cut", "every replica crashes and restarts",
-        world.correctReplicas.map(Command.crash) + world.correctReplicas.map(Command.restart),
-        needs: .preparedRequest, words: .powerCut,
-        "Each replica reloads what it has written to its disk."),
     ]
   }
 
@@ -102,7 +114,6 @@ extension MenuCatalogue {
     let groups = subject.groups ?? world.split(around: id, skipping: 0)
     let client: ClientID = subject.client ?? world.clients[0].id
     let toPrimary: LinkPattern = LinkPattern(from: .client(client), to: .replica(primary))
-    let peer: ReplicaID = subject.peer ?? backups.first { $0 != backup } ?? primary
     return [
       item(
         "catch up", "\(field(backup)) falls behind and comes back", [],
@@ -119,14 +130,6 @@ extension MenuCatalogue {
         "old \(terms.primary)", "\(name(primary)) is cut off, and comes back later",
         [.cut(LinkPattern(from: .replica(primary), to: nil, bothWays: true))], needs: .repair,
         words: .stalePrimary, "The others go on without it."),
-      item(
-        "link",
-        "the link between \(field(backup, as: FieldValue.replica)) and \(field(peer, as: FieldValue.peer)) breaks",
-        [.cut(LinkPattern(from: .replica(peer), to: .replica(backup), bothWays: true))],
-        title: "the link between \(peer) and \(backup) breaks",
-        words: .brokenLink,
-        "Every new message on it is lost. Both can still reach everyone else."
-      ).featured,
       item(
         "link", "client \(field(client)) cannot reach the \(terms.primary)",
         cutting(toPrimary),
@@ -175,7 +178,7 @@ extension MenuCatalogue {
     ]
   }
 
-  private var pbftItems: [MenuItem] {
+  private var collusionItems: [MenuItem] {
     [
       item(
         "f + 1 faults", "\(tooManyInWords) Byzantine replicas collude, one more than f",
@@ -184,6 +187,20 @@ extension MenuCatalogue {
         words: .collusion,
         "The primary proposes two requests, and they all vote for both."
       ).featured,
+      item(
+        "f + 1 faults", "\(tooManyInWords) replicas send the same wrong reply",
+        backups.suffix(tooMany).map { FaultKind.lieToClients.suggestion(for: $0, in: world) }
+          + ([primary] + backups.dropLast(tooMany)).map {
+            .delay(
+              LinkPattern(from: .replica($0), to: nil, only: MessageFilter(.reply)),
+              by: .milliseconds(200))
+          },
+        words: .sameWrongReply, "Their replies arrive first."),
+    ]
+  }
+
+  private var certificateItems: [MenuItem] {
+    [
       item(
         "view change", "the view changes now, with the logs as they stand", [.endView],
         words: .forcedViewChange,
@@ -195,19 +212,24 @@ extension MenuCatalogue {
         words: .oneExecutes,
         "The others get no COMMITs, so they time out. The next view must keep the request."),
       item(
-        "f + 1 faults", "\(tooManyInWords) replicas send the same wrong reply",
-        backups.suffix(tooMany).map { FaultKind.lieToClients.suggestion(for: $0, in: world) }
-          + ([primary] + backups.dropLast(tooMany)).map {
-            .delay(
-              LinkPattern(from: .replica($0), to: nil, only: MessageFilter(.reply)),
-              by: .milliseconds(200))
-          },
-        words: .sameWrongReply, "Their replies arrive first."),
-      item(
-        "mixed", "one backup crashes and another is Byzantine",
-        backups.suffix(1).map(Command.crash)
-          + backups.prefix(1).map { FaultKind.wrongVotes.suggestion(for: $0, in: world) },
-        words: .mixedFaults, "A crash counts against f too."),
+        "view change",
+        "only \(backupField) has prepared a request, and the view changes",
+        [.advance(backup, .prepared, sequenceThatOnlyBackupCanPrepare), .endView],
+        words: .onePrepares,
+        "The messages in flight are lost. The new primary keeps the request if it hears from \(backup)."
+      ).featured.withOwnMoment,
+    ]
+  }
+
+  /// The followed sequence number or, if another replica has already prepared that, the next free one.
+  private var sequenceThatOnlyBackupCanPrepare: SequenceNumber {
+    let n = world.followedSequence(chosen: context.chosenSequence)
+    let isTaken = world.machines.contains { $0 != backup && world.hasReached(.prepared, n, at: $0) }
+    return isTaken ? world.lastHonestSequence.next : n
+  }
+
+  private var messageOrderItems: [MenuItem] {
+    [
       item(
         "reorder", "messages reach \(backupField) out of order",
         [
@@ -228,11 +250,22 @@ extension MenuCatalogue {
         ], needs: .proposal,
         words: .damagedMessage, "The network changes some bytes of one proposal."
       ).withOwnMoment,
-      item(
-        "burst", "requests reach the next checkpoint", [], needs: .checkpoint,
-        words: .nextCheckpoint,
-        "One client sends them in turn. The replicas then discard their logs up to the checkpoint."
-      ).featured,
     ]
+  }
+
+  private var mixedFaultsItem: MenuItem {
+    item(
+      "mixed", "one backup crashes and another is Byzantine",
+      backups.suffix(1).map(Command.crash)
+        + backups.prefix(1).map { FaultKind.wrongVotes.suggestion(for: $0, in: world) },
+      words: .mixedFaults, "A crash counts against f too.")
+  }
+
+  private var checkpointItem: MenuItem {
+    item(
+      "burst", "requests reach the next checkpoint", [], needs: .checkpoint,
+      words: .nextCheckpoint,
+      "One client sends them in turn. The replicas then discard their logs up to the checkpoint."
+    ).featured
   }
 }

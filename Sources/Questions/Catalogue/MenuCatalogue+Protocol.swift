@@ -1,12 +1,11 @@
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// The items that change the protocol itself: its rules, and the cluster's size and settings.
 extension MenuCatalogue {
-  private static let tooShortTimeout: String = "100ms"
+  fileprivate static let tooShortTimeout: String = "100ms"
 
   var ruleItems: [MenuItem] {
     let settings: Settings = world.settings
@@ -19,7 +18,7 @@ extension MenuCatalogue {
       let question = questions.first { $0.rule == rule }?.title
       var entry = isOff ? item(enabling: rule) : item(disabling: rule, askedAs: question)
       let title = rule.title(under: settings)
-      entry.otherNames = "\(title), without the rule \(title)"
+      entry.otherNames = "\(rule.name)\n\(title)\nwithout the rule \(title)"
       entry.keywords = "\(rule.name) \(title)"
       if [.quorum, .majority, .authentic, .committed].contains(rule) {
         entry.prominence = .featured
@@ -87,18 +86,25 @@ extension MenuCatalogue {
       var base: Configuration = world.configuration
       if [.requests, .keyRefresh].contains(setting) { base.settings.usesMACs = true }
       let current: String = setting.text(in: base)
-      let suggested: [Completion] = values(of: setting).filter { $0.text != current }
-      let typed: [Completion] = typedValue(of: setting).filter { value in
-        !suggested.contains { $0.text == value.text }
-      }
-      return (suggested + typed).map { item(setting, $0) }
+      let values = setting.menuValues(in: world).map(\.text).filter { $0 != current }
+      // The smallest cluster that tolerates two faults stands for all sizes.
+      let first = setting == .replicas ? values.filter { $0 == "7" } : []
+      var items = (first + values).uniqued().map { item(setting, $0) }
+      if setting == .replicas { items[0].firstPagePosition = 6 }
+      return items
     }
   }
 
-  private func item(_ setting: Setting, _ value: Completion) -> MenuItem {
+  func item(_ setting: Setting, _ text: String) -> MenuItem {
+    let suggested: Completion? = setting.menuValues(in: world).first { $0.text == text }
+    // In a saved question, a semicolon separates the parts.
+    let explanation: String = setting.explanation.replacing(QuestionPart.separator, with: ", ")
+    let value: Completion = suggested ?? Completion(text, explanation)
     let title: String? = Self.title(setting, value.text)
     var entry: MenuItem = MenuItem(
+      group: .settings, family: .setting(setting),
       title: title ?? "\(setting.keyword)=\(value.text): \(value.explanation)",
+      wording: Self.sentence(setting, value.text, meaning: title ?? value.explanation),
       tag: "a new cluster",
       keywords: title == nil ? "" : "\(setting.keyword), \(value.explanation)",
       searchWords: SearchWords.byAssignment["\(setting.keyword)=\(value.text)"] ?? .none,
@@ -117,37 +123,18 @@ extension MenuCatalogue {
     return entry
   }
 
-  /// Returns the typed number, time or share, if the setting's values are of that kind.
-  private func typedValue(of setting: Setting) -> [Completion] {
-    guard let text = subject.quantity?.quantityText else { return [] }
-    func unit(_ value: String) -> Character? { value.last.flatMap { $0.isNumber ? nil : $0 } }
-    let isSameKind: Bool = setting.suggestedValues.contains {
-      $0.text.first?.isNumber == true && unit($0.text) == unit(text)
-    }
-    // The entry of the rule `cluster-size` has three replicas.
-    let isTooSmall: Bool = setting == .replicas && text == "3"
-    return isSameKind && !isTooSmall ? [Completion(text, setting.explanation)] : []
-  }
-
-  private func values(of setting: Setting) -> [Completion] {
-    switch setting {
-    case .replicas:
-      let names: [Int: String] = [
-        3: "three", 4: "four", 5: "five", 6: "six", 7: "seven", 10: "ten", 13: "thirteen",
-        16: "sixteen",
-      ]
-      return names.sorted(by: <).filter {
-        $0.key > 3 || world.settings.protocol.toleratesOnlyCrashes
-      }.map {
-        Completion(
-          "\($0.key)",
-          "the cluster's size is \($0.value)"
-            + ($0.key == 16 ? ", the largest here (not 100 or more)" : ""))
-      }
-    case .timeout:
-      return [Completion(Self.tooShortTimeout, "a request takes longer than this")]
-        + setting.suggestedValues
-    default: return setting.suggestedValues
+  private static func sentence(_ setting: Setting, _ value: String, meaning: String)
+    -> QuestionSentence
+  {
+    let name = setting == .protocol ? ReplicationProtocol(rawValue: value)?.name : nil
+    let field = QuestionSentence(name ?? value, for: .setting(setting, value))
+    return switch setting {
+    case .replicas: "the cluster has \(field) replicas"
+    case .protocol: "the protocol is \(field)"
+    case .checkpointInterval: "the checkpoint interval is \(field)"
+    case .logSize: "the log size is \(field)"
+    case .timeout: "the view-change timeout is \(field)"
+    default: "\(setting.keyword)=\(field): \(meaning)"
     }
   }
 
@@ -168,6 +155,26 @@ extension MenuCatalogue {
     case (.auth, "macs"): "MACs replace signatures"
     case (.tentative, "on"): "replicas execute tentatively"
     default: nil
+    }
+  }
+}
+
+extension Setting {
+  /// Returns the values that the arrows offer.
+  func menuValues(in world: World) -> [Completion] {
+    switch self {
+    case .replicas:
+      let sizes =
+        (world.settings.protocol.toleratesOnlyCrashes ? [3] : []) + [4, 5, 6, 7, 10, 13, 16]
+      return sizes.map { size in
+        let remark = size == sizes.last ? ", the largest here (not 100 or more)" : ""
+        return Completion(
+          "\(size)", "the cluster's size is \(QuestionToken.numbers[size])\(remark)")
+      }
+    case .timeout:
+      return [Completion(MenuCatalogue.tooShortTimeout, "a request takes longer than this")]
+        + suggestedValues
+    default: return suggestedValues
     }
   }
 }

@@ -1,25 +1,22 @@
 internal import Language
 package import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// Lists everything that the What if menu offers in one state, except for lessons.
 ///
 /// This is a class so that unoptimised closures do not copy the simulation.
 package final class MenuCatalogue {
-  /// The nodes and the number that the items are about.
+  /// The nodes and the values that the items are about.
   package struct Subject: Hashable, Sendable {
     package var replica: ReplicaID
     /// Whether the user has named the replica in the menu, so that no better one may replace it.
     package var isNamed: Bool = false
-    /// Whether the text begins with the replica's role, as in "the primary loses its disk".
-    var isNamedByRole: Bool = false
     package var client: ClientID?
-    /// A second replica that was typed.
-    var peer: ReplicaID?
-    var quantity: FreeText.Value?
     /// The values that the user has given an entry's fields.
-    var chosenTime: Duration?
+    var peer: ReplicaID?
+    var time: Duration?
+    var direction: LinkDirection = .between
+    var audiences: [[ReplicaID]]?
     var parameters: [FaultKind: FaultSpecification.Parameter] = [:]
     var target: FaultTarget?
     var groups: [[Principal]]?
@@ -34,7 +31,7 @@ package final class MenuCatalogue {
   /// A list of items whose order is the same for every subject.
   enum Section: Sendable, CaseIterable {
     case common, repairs, messages, combined, faults, byzantine, clients, reconfiguration, settings
-    case rules, link, actions
+    case rules, actions
   }
 
   struct Place: Hashable, Sendable {
@@ -69,29 +66,21 @@ package final class MenuCatalogue {
       switch section {
       case .common: commonItems.map(\.featured)
       case .repairs: repairItems.map(\.featured)
-      case .messages: messageItems
-      case .combined: countsCommands ? [] : grouped(combinedItems, .combined)
-      case .faults: grouped(otherItems, .faults)
-      case .byzantine: grouped(byzantineItems, .byzantine)
-      case .clients: grouped(clientItems, .clients)
-      case .reconfiguration: grouped(reconfigurationItems, .reconfiguration)
-      case .settings: grouped(settingItems, .settings)
-      case .rules: grouped(ruleItems, .rules)
-      case .link: [slowLinkItem]
+      case .messages: messageItems.map { $0.featured.listed(under: .network, in: .messages) }
+      case .combined: countsCommands ? [] : combinedItems
+      case .faults: otherItems
+      case .byzantine: byzantineItems
+      case .clients: clientItems.map { $0.listed(under: .clients) }
+      case .reconfiguration: reconfigurationItems.map { $0.listed(under: .settings) }
+      case .settings: settingItems
+      case .rules: ruleItems.map { $0.listed(under: .rules) }
       case .actions: actionItems
       }
-    for index in items.indices where items[index].wording != nil {
+    for index in items.indices {
+      items[index].isCombined = section == .combined
       items[index].place = Place(section: section, index: index)
     }
     return items
-  }
-
-  private func grouped(_ items: [MenuItem], _ group: MenuItem.Group) -> [MenuItem] {
-    items.map {
-      var item: MenuItem = $0
-      item.group = group
-      return item
-    }
   }
 
   func name(_ id: ReplicaID) -> String {
@@ -119,22 +108,12 @@ package final class MenuCatalogue {
     subject.isNamed || id != primary ? id : other
   }
 
-  /// Returns the replica for a fault that is most instructive at a backup, but that the primary can have too.
-  var preferredBackup: ReplicaID {
-    subject.isNamedByRole ? id : selectedBackup(or: world.lastBackup)
-  }
+  /// The replica for a fault that is most instructive at a backup, but that the primary can have too.
+  var preferredBackup: ReplicaID { selectedBackup(or: world.lastBackup) }
 
   /// Returns the selected replica, or another if only that has the fault which an item repairs.
   func replicaToRepair(_ hasFault: (ReplicaID) -> Bool) -> ReplicaID {
     subject.isNamed ? id : ([id] + world.machines).first(where: hasFault) ?? id
-  }
-
-  /// The time that the user has chosen in a field, or else typed.
-  var typedTime: Duration? {
-    guard subject.chosenTime == nil, case .time(let time)? = subject.quantity else {
-      return subject.chosenTime
-    }
-    return time
   }
 
   /// Creates an item; without `situation`, a single command gets the one from the tables.

@@ -1,7 +1,6 @@
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 package import Simulation
 
 /// What an item says, as a line of the menu and as a question.
@@ -10,13 +9,18 @@ package import Simulation
 extension MenuItem {
   /// Returns the line with its fields, without the moment and the period, which have their own.
   package func sentence(in world: World) -> QuestionSentence {
-    let fault: QuestionSentence =
+    QuestionSentence(joining: Array(rows(in: world).flatMap { [" ", $0] }.dropFirst()))
+  }
+
+  /// Returns the line, or a row for each fault of a question with several.
+  package func rows(in world: World) -> [QuestionSentence] {
+    let rows: [QuestionSentence] =
       switch effect {
-      case .messages(let fault): fault.sentence(in: world)
-      case .schedule(let schedule): schedule.sentence(in: world)
-      default: (omitsRole ? wording?.withoutRoles : wording) ?? "\(title)"
+      case .messages(let fault): [fault.sentence(in: world)]
+      case .schedule(let schedule): schedule.rows(in: world)
+      default: [wording ?? "\(title)"]
       }
-    return "\(clusterWords)\(fault)\(acceptsSetUp ? stageWords : "")"
+    return ["\(clusterWords)\(rows[0])"] + rows.dropFirst()
   }
 
   /// Returns the question that the item asks.
@@ -29,6 +33,7 @@ extension MenuItem {
     return switch effect {
     case .messages(let fault): clusterWords + fault.words(in: world)
     case .schedule(let schedule): clusterWords + schedule.words(in: world)
+    case .setting: clusterWords + title
     default: sentence(in: world).text
     }
   }
@@ -36,12 +41,13 @@ extension MenuItem {
   var timingWords: String {
     let length = period.map { " for \($0.textInLargestUnit)" } ?? ""
     guard let moment else { return length }
+    if moment.moment.isBefore { return "\(length) \(moment.words)" }
     guard let delay = moment.moment.delay else { return "\(length) when \(moment.words)" }
     return " after \(delay.textInLargestUnit)\(length)"
   }
 
   private var clusterWords: String {
-    newCluster.map { "with \($0.settings.cluster.replicaCount) replicas, " } ?? ""
+    newCluster.map { "with \($0.words), " } ?? ""
   }
 
   private static func words(repairing fault: Command, in world: World) -> String {
@@ -52,26 +58,11 @@ extension MenuItem {
 }
 
 /// The parts under which a question is recorded.
-///
-/// What the user has typed may be abbreviated, so its commands are recorded instead.
 extension MenuItem {
   func questionParts(in world: World) -> [QuestionPart] {
-    if isTitledAsTyped, !isTimed { return commands.map(QuestionPart.init) }
-    var faults = [self]
-    if case .schedule(let schedule) = effect { faults = schedule.parts.map(\.item) }
-    if faults.contains(where: \.isTitledAsTyped) {
-      return QuestionPart.parts(reading: words(in: world), in: Vocabulary(world.configuration))
-    }
-    return [QuestionPart(words(in: world), faults[0].kindOfWords(in: world))]
-  }
-
-  func questionParts(for cluster: Configuration, _ settings: [Setting], _ commands: [Command])
-    -> [QuestionPart]
-  {
-    guard case .cluster = effect else { return [QuestionPart(title, titleKind)] }
-    // The user has typed a cluster with the present settings, which only that text names.
-    if settings.isEmpty { return QuestionPart.parts(reading: title, in: Vocabulary(cluster)) }
-    return [QuestionPart(settings, of: cluster)] + commands.map(QuestionPart.init)
+    var first = self
+    if case .schedule(let schedule) = effect { first = schedule.parts[0].item }
+    return [QuestionPart(words(in: world), first.kindOfWords(in: world))]
   }
 
   private func kindOfWords(in world: World) -> QuestionPart.Kind {

@@ -1,6 +1,5 @@
 package import Language
 internal import PBFT
-internal import PromptLanguage
 package import Simulation
 
 /// One line of the What if menu.
@@ -12,9 +11,7 @@ package struct MenuItem: Hashable, Sendable {
     case messages(MessageFault)
     /// A new cluster in which one setting has this value.
     case setting(Setting, String)
-    /// A new cluster as it was typed, and the commands to give in it.
-    case cluster(Configuration, then: [Command])
-    /// Several entries, or one with a timing of its own.
+    /// Several entries, each in a row of its own.
     case schedule(FaultSchedule)
     case action(KeyAction)
     case open(path: String)
@@ -26,21 +23,27 @@ package struct MenuItem: Hashable, Sendable {
 
   /// The entries that one line of the menu opens.
   package enum Group: String, Sendable, CaseIterable {
-    case combined = "Several steps at once"
-    case faults = "More faults"
-    case byzantine = "Byzantine behaviour"
+    case crashes = "Crashes and restarts"
+    case network = "Network"
+    case byzantine = "Byzantine replicas"
+    case viewChanges = "View changes"
     case clients = "Clients"
-    case reconfiguration = "Reconfiguration"
-    case settings = "Another cluster"
-    case rules = "Rules"
-    case lessons = "Lessons"
+    case settings = "Cluster settings"
+    case rules = "Without a rule"
+    case undo = "Undo"
+  }
+
+  /// The entries that are one row with different values in its fields.
+  ///
+  /// Each has its own words, but a group lists only the first, and a search only the best.
+  enum Family: Hashable, Sendable {
+    case messages, equivocation, slowReplica, partition
+    case setting(Setting)
   }
 
   /// How an item ranks among others that match a search as well.
   package enum Prominence: Sendable {
-    /// The item is also shown before anything is typed.
-    case featured
-    case ordinary, specialised
+    case featured, ordinary, specialised
     /// The item is about a feature that this cluster does not use.
     case featureOff
   }
@@ -61,6 +64,9 @@ package struct MenuItem: Hashable, Sendable {
   }
 
   package var group: Group?
+  var family: Family?
+  /// Whether the item takes several faults, or a fault at a certain moment.
+  package var isCombined: Bool = false
   /// The words under which a search finds the item.
   package var title: String
   /// The line with its fields; nil if the title is all of it.
@@ -71,7 +77,7 @@ package struct MenuItem: Hashable, Sendable {
   var titleKind: QuestionPart.Kind = .clause
   /// The command's name or the kind of item, shown at the right.
   package let tag: String
-  /// Further texts that name the item's rule or message, with commas between them.
+  /// Further texts that name the item's rule or message, one on each line.
   var otherNames: String = ""
   /// Keywords that follow from the item's rule or setting, with commas between them.
   var keywords: String = ""
@@ -86,30 +92,21 @@ package struct MenuItem: Hashable, Sendable {
   /// Whether the user chooses the situation, among `Situation.timings`.
   package var hasTiming: Bool = false
   package var prominence: Prominence = .ordinary
-  /// Whether the title is the text that the user has typed.
-  var isTitledAsTyped: Bool = false
   /// The item's place among the lines that are shown first.
   package var firstPagePosition: Int?
   @CopyOnWrite var active: Active? = nil
   var moment: ChosenMoment?
   /// Whether the title already says when the fault begins.
   var hasOwnMoment: Bool = false
-  /// The words for a set-up that was typed, such as " during a view change".
-  var stageWords: String = ""
-  /// Whether the replica is called neither primary nor backup, because that may change before the moment.
-  var omitsRole: Bool = false
   /// How long the fault lasts; nil if it is not repaired.
   var period: Duration?
   /// The cluster that is started for the question; nil for the present one.
-  @CopyOnWrite var newCluster: Configuration? = nil
+  @CopyOnWrite var newCluster: OtherCluster? = nil
   /// Whether the item ends a fault that is in force.
   var isRepair: Bool = false
-  var endsEveryFault: Bool = false
   var lateStartReason: String?
   /// Why a number or a node that was typed is invalid.
   package var refusal: String?
-  /// The typed numbers and nodes that the item has no use for.
-  package internal(set) var unusedOperands: [String] = []
 
   var isSpecialised: Bool { prominence == .specialised || prominence == .featureOff }
 
@@ -122,6 +119,13 @@ package struct MenuItem: Hashable, Sendable {
   var withOwnMoment: MenuItem {
     var item = self
     item.hasOwnMoment = true
+    return item
+  }
+
+  func listed(under group: Group, in family: Family? = nil) -> MenuItem {
+    var item = self
+    item.group = group
+    item.family = family
     return item
   }
 
@@ -146,8 +150,9 @@ package struct MenuItem: Hashable, Sendable {
   /// The line as the menu first shows it, unless it is the general entry for messages.
   var shownText: String { wording?.text ?? title }
 
-  /// Whether the item is a fault in a cluster of another size.
-  package var startsNewCluster: Bool { newCluster != nil }
+  package var opensLesson: Bool { if case .open = effect { true } else { false } }
+
+  var isSetting: Bool { if case .setting = effect { true } else { false } }
 
   package var isAboutMessages: Bool { if case .messages = effect { true } else { false } }
 
@@ -156,14 +161,14 @@ package struct MenuItem: Hashable, Sendable {
     if case .setting(let setting, _) = effect { return setting.keyword }
     if case .rule(let rule, _)? = commands.first { return rule.name }
     if case .action = effect { return tag }
-    return group == .combined || commands.isEmpty ? "" : tag
+    return isCombined || commands.isEmpty ? "" : tag
   }
 
   /// Whether the item is a fault or a repair in the current cluster.
   package var actsOnCluster: Bool {
     switch effect {
     case .commands, .messages, .schedule: newCluster == nil
-    case .setting, .cluster, .action, .open, .toggle: false
+    case .setting, .action, .open, .toggle: false
     }
   }
 
@@ -172,13 +177,22 @@ package struct MenuItem: Hashable, Sendable {
     actsOnCluster && situation == nil && moment == nil && !isActive
   }
 
+  var onlyFaultyReplica: ReplicaID? {
+    if case .messages(let fault) = effect {
+      guard case .only(let recipient) = fault.recipients else { return fault.sender?.replicaID }
+      return fault.sender?.replicaID ?? recipient.replicaID
+    }
+    let replicas = commands.compactMap(\.faultyReplica).uniqued()
+    return replicas.count == 1 ? replicas[0] : nil
+  }
+
   var isTimed: Bool { moment != nil || period != nil }
 
   /// Whether the user can choose the moment at which the item begins.
   var takesMoment: Bool {
     switch effect {
     case .commands, .messages: !hasOwnMoment
-    case .schedule, .setting, .cluster, .action, .open, .toggle: false
+    case .schedule, .setting, .action, .open, .toggle: false
     }
   }
 
@@ -194,21 +208,21 @@ package struct MenuItem: Hashable, Sendable {
   mutating func changeSetUp(by distance: Int) {
     guard hasTiming else { return acceptsSetUp.toggle() }
     situation = Situation.timings.element(distance, after: situation)
-    stageWords = ""
   }
 }
 
 extension MenuItem {
   /// Returns the general entry, whose words all come from its fault.
   static func general(_ fault: MessageFault) -> MenuItem {
-    MenuItem(title: "", tag: "", explanation: "", effect: .messages(fault))
+    MenuItem(family: .messages, title: "", tag: "", explanation: "", effect: .messages(fault))
   }
 
   /// Returns the line that opens and closes a group.
   package static func heading(of group: Group, count: Int) -> MenuItem {
     MenuItem(
-      title: group.rawValue, tag: "\(count) \(noun("entry", for: count))",
-      explanation: "Enter opens or closes this group. A search also covers closed groups.",
+      title: group.rawValue, tag: "",
+      explanation:
+        "This group has \(count) \(noun("entry", for: count)). A search also covers closed groups.",
       effect: .toggle(group))
   }
 
@@ -216,10 +230,18 @@ extension MenuItem {
     -> MenuItem
   {
     MenuItem(
-      group: .lessons, title: title, tag: "lesson \(number)", explanation: question,
-      effect: .open(path: path))
+      title: title, tag: "lesson \(number)", explanation: question, effect: .open(path: path))
   }
+}
 
-  /// Returns whether a typed text is the whole title.
-  package func isTitled(_ text: String) -> Bool { title.lowercased() == text.lowercased() }
+extension MenuItem.ChosenMoment {
+  init(_ found: FoundMoment) { self.init(moment: found.moment, words: found.words) }
+}
+
+extension [MenuItem] {
+  /// The first entry of each family, and all entries without one.
+  package var distinctRows: [MenuItem] {
+    var families: Set<MenuItem.Family> = []
+    return filter { $0.family.map { families.insert($0).inserted } ?? true }
+  }
 }

@@ -35,7 +35,8 @@ extension MessageFault {
     if showsEnds || recipients != .anyone { parts.append(" to \(field(.recipients))") }
     if isBothWays { parts.append(" and back") }
     if extent == .atRandom { parts.append(" \(field(.percent))") }
-    if showsOpenFields || extent != .always { parts.append(" \(field(.extent))") }
+    // Words that spare one replica are otherwise read as being about one view.
+    if showsOpenFields || extent != .always || sparesOne { parts.append(" \(field(.extent))") }
     if extent == .temporary { parts.append(" \(field(.period))") }
     if verb == .delay { parts.append(" by \(field(.delay))") }
     return QuestionSentence(joining: parts)

@@ -38,6 +38,8 @@ package struct MessageFault: Hashable, Sendable {
   /// The view of a fault that is already in force.
   var fixedView: View?
 
+  var sparesOne: Bool { if case .allBut = recipients { true } else { false } }
+
   func extents(in world: World) -> [Extent] {
     [.always, .once, .temporary] + (view(in: world) == nil ? [] : [.inOneView])
       + (verb == .lose || verb == .duplicate ? [.atRandom] : [])

@@ -12,6 +12,8 @@ package struct FieldEntry: Hashable, Sendable {
 
   package init() {}
 
+  init(_ text: String) { self.text = text }
+
   package var isEmpty: Bool { text.isEmpty }
 
   package mutating func append(_ character: Character) throws(CommandError) {

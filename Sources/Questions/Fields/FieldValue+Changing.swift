@@ -1,3 +1,4 @@
+internal import Evidence
 internal import Language
 internal import PBFT
 internal import Simulation
@@ -19,10 +20,11 @@ extension FieldValue {
   /// Nil if the field takes no digits.
   var digitMeaning: DigitMeaning? {
     switch self {
-    case .replica, .backup, .peer, .target, .groups, .parameter(.replica, _): .replica
+    case .replica, .backup, .peer, .target, .groups, .audience, .parameter(.replica, _): .replica
     case .time, .parameter(.time, _): .time
     case .parameter(.count, _), .parameter(.view, _): .number
-    case .client, .parameter: nil
+    case .client, .parameter, .direction: nil
+    case .setting(let setting, _): setting.digitMeaning
     case .messages(let field, _): field.digitMeaning
     }
   }
@@ -41,6 +43,15 @@ extension FieldValue {
       return .backup(id)
     case .target: return .target(FaultTarget(to: [.replica(try entry.replica(in: world))]))
     case .groups(let groups): return .groups(try Self.moving(entry.replica(in: world), in: groups))
+    case .audience(let index, let groups):
+      let id = try entry.replica(in: world)
+      guard !world.isLeading(id) else { throw CommandError("\(id) sends these proposals") }
+      let moved = try Self.moving(id, in: groups.map { $0.map(Principal.replica) })
+      return .audience(index, of: moved.map { $0.compactMap(\.replicaID) })
+    case .setting(let setting, _):
+      let isTime = setting.digitMeaning == .time
+      let unit = setting == .timerJitter ? "%" : ""
+      return .setting(setting, try isTime ? entry.delay().text : "\(entry.number())\(unit)")
     case .time: return .time(try entry.delay())
     case .parameter(.replica, let kind):
       return .parameter(.replica(try entry.replica(in: world)), of: kind)
@@ -49,7 +60,7 @@ extension FieldValue {
     case .parameter(.count, let kind): return .parameter(.count(try entry.number()), of: kind)
     case .parameter(.view, let kind):
       return .parameter(.view(View(try entry.number(), in: world.members.epoch)), of: kind)
-    case .client, .parameter: return nil
+    case .client, .parameter, .direction: return nil
     case .messages(let field, var fault):
       try fault.enter(entry, into: field, in: world)
       return .messages(field, fault)
@@ -73,6 +84,19 @@ extension FieldValue {
       let nodes = others.map(Principal.replica) + clients.map(Principal.client)
       return [.target(.everything)] + nodes.map { .target(FaultTarget(to: [$0])) }
     case .groups: return world.splitsInHalf.map(FieldValue.groups)
+    case .audience(let index, _):
+      let backups = world.members.replicas.filter { $0 != faulty }
+      let half = (backups.count + 1) / 2
+      let halves = [Array(backups[..<half]), Array(backups[half...])]
+      let againstOne = backups.reversed().map { id in [backups.filter { $0 != id }, [id]] }
+      let splits = ([halves] + againstOne).uniqued()
+      return (splits + splits.map { $0.reversed() }).uniqued().map { .audience(index, of: $0) }
+    case .direction: return LinkDirection.allCases.map(FieldValue.direction)
+    case .setting(let setting, _):
+      let values = setting.menuValues(in: world).map(\.text)
+      return values.filter { $0 != setting.text(in: world.configuration) }.map {
+        .setting(setting, $0)
+      }
     case .messages: return [self]
     }
   }
@@ -108,6 +132,15 @@ extension FieldValue {
     let position = moved[next].firstIndex { $0.replicaID.map { $0 > id } ?? true }
     moved[next].insert(node, at: position ?? moved[next].count)
     return moved
+  }
+}
+
+extension Setting {
+  /// Nil if the values are not numbers or times.
+  var digitMeaning: DigitMeaning? {
+    let values = suggestedValues.map(\.text)
+    if values.contains(where: { TimeLiteral.microseconds($0) != nil }) { return .time }
+    return values.allSatisfy { Int($0.replacing("%", with: "")) != nil } ? .number : nil
   }
 }
 

@@ -1,3 +1,4 @@
+internal import Language
 internal import PBFT
 internal import Simulation
 
@@ -5,7 +6,8 @@ internal import Simulation
 package enum QuestionField: Hashable, Sendable {
   /// What a field in a sentence stands for; no clause has two with the same role.
   package enum Role: Hashable, Sendable {
-    case replica, peer, client, time, parameter, target, groups
+    case replica, peer, client, time, parameter, target, groups, direction, setting
+    case audience(Int)
     case messages(MessageFault.Field)
   }
 
@@ -15,6 +17,24 @@ package enum QuestionField: Hashable, Sendable {
   /// How long the fault lasts.
   case period
   case setUp
+}
+
+/// The messages of a link that a fault affects, by the word before the link's first end.
+enum LinkDirection: String, Sendable, CaseIterable {
+  case between, from, to
+
+  var wordBeforeSecondEnd: String {
+    switch self {
+    case .between: "and"
+    case .from: "to"
+    case .to: "from"
+    }
+  }
+
+  func links(_ first: ReplicaID, _ second: ReplicaID) -> LinkPattern {
+    let ends = self == .to ? [second, first] : [first, second]
+    return LinkPattern(from: .replica(ends[0]), to: .replica(ends[1]), bothWays: self == .between)
+  }
 }
 
 /// What a field in a sentence holds.
@@ -32,6 +52,10 @@ enum FieldValue: Hashable, Sendable {
   case target(FaultTarget)
   /// The sides of a partition.
   case groups([[Principal]])
+  /// One of the two groups to which an equivocating replica tells different things.
+  case audience(Int, of: [[ReplicaID]])
+  case direction(LinkDirection)
+  case setting(Setting, String)
   /// One field of the general entry, with all of that entry's values.
   case messages(MessageFault.Field, MessageFault)
 
@@ -44,6 +68,9 @@ enum FieldValue: Hashable, Sendable {
     case .parameter: .parameter
     case .target: .target
     case .groups: .groups
+    case .audience(let index, _): .audience(index)
+    case .direction: .direction
+    case .setting: .setting
     case .messages(let field, _): .messages(field)
     }
   }
@@ -70,11 +97,13 @@ extension MenuCatalogue.Subject {
       if replica == id, let peer { replica = peer }
       peer = id
     case .client(let id): client = id
-    case .time(let time): chosenTime = time
+    case .time(let time): self.time = time
     case .parameter(let parameter, let kind): parameters[kind] = parameter
     case .target(let target): self.target = target
     case .groups(let groups): self.groups = groups
-    case .messages: break
+    case .audience(_, let groups): audiences = groups
+    case .direction(let direction): self.direction = direction
+    case .setting, .messages: break
     }
   }
 }

@@ -1,6 +1,5 @@
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 package import Simulation
 
 /// An entry of the menu whose fields are being changed, and the commands that it gives.
@@ -20,7 +19,7 @@ package struct QuestionEditor: Sendable {
     self.item = item
     self.context = context
     plan = item.plan(in: context)
-    start = item.newCluster.map(QuestionContext.init(newCluster:)) ?? context
+    start = item.newCluster.map { QuestionContext(newCluster: $0.configuration) } ?? context
     onset = start
     if let moment = item.moment?.moment, let found = try? finder.find(moment) {
       onset = start.moved(to: found.world)
@@ -29,6 +28,8 @@ package struct QuestionEditor: Sendable {
   }
 
   package var sentence: QuestionSentence { item.sentence(in: onset.world) }
+
+  package var rows: [QuestionSentence] { item.rows(in: onset.world) }
 
   package var repairsActiveFault: Bool { item.repairsActiveFault(in: onset.world) }
 
@@ -60,7 +61,7 @@ package struct QuestionEditor: Sendable {
   /// Says where the chosen moment stands among those on offer, and how it comes about.
   package var momentExplanation: String {
     guard let offer else { return "The arrows choose among the moments that this run will reach." }
-    let index = offer.moments.firstIndex { $0.moment == item.moment?.moment }
+    let index = offer.moments.firstIndex { $0.moment == chosenMoment }
     let count = offer.moments.count + 1
     guard let index else {
       return
@@ -88,9 +89,9 @@ package struct QuestionEditor: Sendable {
       let moved = value.moved(by: distance, faulty: faultyReplica(in: clause), in: onset.world)
       item = item.setting(moved, clause: clause, in: onset)
     case .when:
-      let offer = offer ?? MomentOffer(about: replicaForMoments, waiting: delay, in: start)
+      let offer = offer ?? newOffer
       self.offer = offer
-      let next = ([nil] + offer.moments.map(\.moment)).element(distance, after: item.moment?.moment)
+      let next = ([nil] + offer.moments.map(\.moment)).element(distance, after: chosenMoment)
       choose(offer.moments.first { $0.moment == next })
     case .period:
       item.period = ([nil] + Duration.periods(with: item.period)).element(
@@ -117,11 +118,11 @@ package struct QuestionEditor: Sendable {
       let time: Duration = try entry.period()
       choose(try finder.find(FaultMoment(.timePassed(time))))
       delay = time
-      offer = MomentOffer(about: replicaForMoments, waiting: time, in: start)
+      offer = newOffer
     case .when:
       let replica = try entry.replica(in: start.world)
       if let moment = item.moment?.moment { choose(try finder.find(moment.about(replica))) }
-      offer = MomentOffer(about: replica, waiting: delay, in: start)
+      offer = MomentOffer(about: replica, before: replica, waiting: delay, in: start)
     case .period: item.period = try entry.period()
     case .setUp: return
     }
@@ -129,6 +130,18 @@ package struct QuestionEditor: Sendable {
   }
 
   private var finder: MomentFinder { MomentFinder(start.world, in: start) }
+
+  /// The item's moment in the form in which the field offers it.
+  private var chosenMoment: FaultMoment? {
+    item.moment.map {
+      FaultMoment($0.moment.event, about: $0.moment.topic, isBefore: $0.moment.isBefore)
+    }
+  }
+
+  private var newOffer: MomentOffer {
+    let actor = faultyReplica(in: 0) ?? replicaForMoments
+    return MomentOffer(about: replicaForMoments, before: actor, waiting: delay, in: start)
+  }
 
   private func piece(for field: QuestionField) -> QuestionSentence.Piece? {
     sentence.pieces.first { $0.field == field }
@@ -149,10 +162,8 @@ package struct QuestionEditor: Sendable {
   private mutating func choose(_ found: FoundMoment?) {
     guard found != nil || item.moment != nil else { return }
     let new = found.map { start.moved(to: $0.world) } ?? start
-    if item.hasTiming || !item.stageWords.isEmpty { item.situation = nil }
-    item.stageWords = ""
-    item.omitsRole = false
-    item.moment = found.map { MenuItem.ChosenMoment(moment: $0.moment, words: $0.words) }
+    if item.hasTiming { item.situation = nil }
+    item.moment = found.map(MenuItem.ChosenMoment.init)
     item = item.moved(from: onset, to: new)
     onset = new
   }

@@ -24,16 +24,6 @@ package struct QuestionSentence: Hashable, Sendable {
   package var text: String { pieces.map(\.text).joined() }
   var values: [FieldValue] { pieces.compactMap(\.value) }
 
-  /// The sentence with "R1" in place of "backup R1".
-  var withoutRoles: QuestionSentence {
-    var sentence = self
-    sentence.pieces = pieces.map { piece in
-      guard let id = piece.value?.faultyReplica else { return piece }
-      return Piece(text: id.description, value: piece.value, clause: piece.clause)
-    }
-    return sentence
-  }
-
   func asClause(_ index: Int) -> QuestionSentence {
     var sentence = self
     for position in pieces.indices { sentence.pieces[position].clause = index }

@@ -1,7 +1,6 @@
 internal import Evidence
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// A moment that a copy of the run has reached.
@@ -36,6 +35,9 @@ extension FoundMoment {
     if moment.isArranged, let id = moment.replica {
       return "`advance` delivers only the messages that \(id) needs."
     }
+    if moment.isBefore {
+      return "The cluster runs up to that event, which the fault can still prevent."
+    }
     guard moment.delay == nil else { return "Digits change the time." }
     if case .stableCheckpoint(.any) = moment.event {
       return "The fault begins once the checkpoint is stable at the first replica."
@@ -60,7 +62,7 @@ final class MomentFinder {
 
   /// Returns the moment with the sequence number, view or request that it is about.
   func withTopic(_ moment: FaultMoment) -> FaultMoment {
-    FaultMoment(moment.event, about: world.topic(of: moment, chosen: context.chosenSequence))
+    moment.with(topic: world.topic(of: moment, chosen: context.chosenSequence))
   }
 
   /// Finds a moment; if it does not come by itself, a client first sends what it needs.
@@ -71,19 +73,37 @@ final class MomentFinder {
     if case .reached(let phase, .only(let id)) = moment.event {
       return try arrange(moment, phase: phase, at: id)
     }
+    if moment.isBefore, world.condition(for: moment).map(world.holds) ?? false {
+      throw CommandError(
+        "the moment \"\(world.words(for: moment))\" has passed",
+        help: "name a later request, or go back in time")
+    }
     if let found = find(moment, by: horizon) { return found }
     for sender in sendersOfFurtherRequests {
-      var script = CommandScript(world)
-      addRequests(for: moment, from: sender, to: &script)
-      guard !script.commands.isEmpty, script.error == nil,
-        let found = MomentFinder(script.world, in: context).find(moment, by: horizon)
-      else { continue }
-      return FoundMoment(
-        moment, commands: script.commands + found.commands, world: found.world, words: found.words)
+      if let found = find(moment, after: { addRequests(for: moment, from: sender, to: &$0) }) {
+        return found
+      }
+    }
+    if moment.maySupposeViewChange, case .view = moment.topic, !context.countsCommands,
+      let found = find(moment, after: { Situation.viewChangeWithRequest.setUp([], in: &$0) })
+    {
+      return found
     }
     throw CommandError(
       "the moment \"\(world.words(for: moment))\" does not come in a trial run",
       help: impossibility(of: moment) ?? "choose another, or first add a fault that leads to it")
+  }
+
+  private func find(_ moment: FaultMoment, after setUp: (inout CommandScript) -> Void)
+    -> FoundMoment?
+  {
+    var script = CommandScript(world)
+    setUp(&script)
+    guard !script.commands.isEmpty, script.error == nil,
+      let found = MomentFinder(script.world, in: context).find(moment, by: horizon)
+    else { return nil }
+    return FoundMoment(
+      moment, commands: script.commands + found.commands, world: found.world, words: found.words)
   }
 
   /// Says why no fault could lead to the moment, as when the protocol has no such phase.
@@ -114,6 +134,13 @@ final class MomentFinder {
         == .reachedGoal
     guard isReached else { return nil }
     let exact = copy.exactForm(of: moment)
+    if moment.isBefore {
+      guard copy.step > world.step else { return nil }
+      var script = CommandScript(world)
+      script.run(eventCount: copy.step - world.step - 1)
+      return FoundMoment(
+        moment, commands: script.commands, world: script.world, words: copy.wordsOnReaching(exact))
+    }
     let condition = copy.shortCondition(for: exact, since: world) ?? goal
     return FoundMoment(
       moment, commands: [.runUntil(condition, within: nil)], world: copy,

@@ -1,5 +1,4 @@
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// The moments that the field "When" offers besides "now", in the order in which they come.
@@ -8,18 +7,24 @@ struct MomentOffer: Sendable {
   let replica: ReplicaID
   let moments: [FoundMoment]
 
-  /// With "now", the field has 12 values.
-  private static let maxCount: Int = 11
+  /// With "now", the field has 15 values.
+  private static let maxCount: Int = 14
 
-  init(about replica: ReplicaID, waiting delay: Duration, in context: QuestionContext) {
+  /// The moments before an event are about `actor`, which usually is the replica that has the fault.
+  init(
+    about replica: ReplicaID, before actor: ReplicaID, waiting delay: Duration,
+    in context: QuestionContext
+  ) {
     self.replica = replica
     let world = context.world
     let finder = MomentFinder(world, in: context)
     var coming: [FoundMoment] = []
     var passed: [FaultMoment] = []
-    let events = [.timePassed(delay)] + Self.events(about: replica, in: world)
-    for event in events where coming.count < Self.maxCount {
-      let moment = finder.withTopic(FaultMoment(event))
+    let wanted =
+      [FaultMoment(.timePassed(delay))]
+      + Self.events(before: actor, in: world).map { FaultMoment($0, isBefore: true) }
+      + Self.events(about: replica, in: world).map { FaultMoment($0) }
+    for moment in wanted.map(finder.withTopic) where coming.count < Self.maxCount {
       if Self.hasPassed(moment, in: world) {
         passed.append(moment)
       } else if let found = try? finder.find(moment) {
@@ -29,11 +34,18 @@ struct MomentOffer: Sendable {
     // In the middle of a request, its earlier phases are offered for the next one.
     for moment in passed where coming.count < Self.maxCount {
       guard let topic = world.topic(after: moment.topic) else { continue }
-      let next = FaultMoment(moment.event, about: topic)
+      let next = moment.with(topic: topic)
       guard !Self.hasPassed(next, in: world), let found = try? finder.find(next) else { continue }
       coming.append(found)
     }
     moments = Self.inOrder(coming)
+  }
+
+  /// A fault that begins before one of these events keeps its messages from being sent.
+  private static func events(before id: ReplicaID, in world: World) -> [FaultMoment.Event] {
+    let name = world.settings.protocol
+    let kinds = [world.newViewKind, name == .pbft ? .prepare : nil, name.commitVoteKind]
+    return kinds.compactMap(\.self).map { .sent($0, by: id) } + [.reached(.executed, by: .one(id))]
   }
 
   /// The events that questions are about most often come first.
@@ -67,6 +79,7 @@ struct MomentOffer: Sendable {
       return (unarranged ?? found).world.now
     }
     func position(inStep found: FoundMoment) -> Int {
+      if found.moment.isBefore { return -1 }
       guard case .reached(let phase, _) = found.moment.event else { return .max }
       return (phase == .executed ? 2 : 0) + (found.moment.isArranged ? 1 : 0)
     }
@@ -82,7 +95,7 @@ struct MomentOffer: Sendable {
 extension FaultMoment {
   fileprivate var withoutArranging: FaultMoment {
     guard case .reached(let phase, .only(let id)) = event else { return self }
-    return FaultMoment(.reached(phase, by: .one(id)), about: topic)
+    return with(.reached(phase, by: .one(id)))
   }
 
   /// Returns the same moment at another replica, if it names one.
@@ -96,6 +109,6 @@ extension FaultMoment {
       case .stableCheckpoint(.one): .stableCheckpoint(at: .one(id))
       default: event
       }
-    return FaultMoment(moved, about: topic)
+    return with(moved)
   }
 }

@@ -1,5 +1,4 @@
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// Turns a moment into a condition for `run until`.
@@ -32,21 +31,19 @@ extension World {
   func exactForm(of moment: FaultMoment) -> FaultMoment {
     switch (moment.event, moment.topic) {
     case (.sent(let kind, let named), .sequence):
-      let candidates = (named.map { [$0] } ?? machines).map {
-        FaultMoment(.sent(kind, by: $0), about: moment.topic)
-      }
+      let candidates = (named.map { [$0] } ?? machines).map { moment.with(.sent(kind, by: $0)) }
       return candidates.first { condition(for: $0).map(holds) ?? false } ?? moment
     case (.sent(let kind, let named), .view(let first)):
       for sender in named.map({ [$0] }) ?? machines {
         guard let view = viewStatus(of: sender)?.view, view >= first,
           holds(Condition(sent: MessageFilter(kind, views: view...view), by: sender))
         else { continue }
-        return FaultMoment(.sent(kind, by: sender), about: .view(view))
+        return moment.with(.sent(kind, by: sender)).with(topic: .view(view))
       }
       return moment
     case (.enteredView(let replicas), _):
       let view = replicas.named.flatMap(viewStatus)?.view ?? highestViews.entered
-      return FaultMoment(moment.event, about: view.map(FaultMoment.Topic.view) ?? moment.topic)
+      return moment.with(topic: view.map(FaultMoment.Topic.view) ?? moment.topic)
     default: return moment
     }
   }

@@ -1,6 +1,5 @@
 internal import Evidence
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// Decides which sequence number, view or request a moment is about.
@@ -39,7 +38,7 @@ extension World {
   }
 
   /// The sequence number of the oldest waiting request that has one, or else the first free one.
-  private func followedSequence(chosen: SequenceNumber?) -> SequenceNumber {
+  func followedSequence(chosen: SequenceNumber?) -> SequenceNumber {
     if let chosen, correctReplicas.contains(where: { lastExecuted(of: $0) < chosen }) {
       return chosen
     }

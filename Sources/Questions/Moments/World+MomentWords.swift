@@ -2,10 +2,9 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
-/// Says what a moment is, in a clause that can follow "when".
+/// Says what a moment is, in a clause that can follow "when" or that begins "just before".
 extension World {
   /// Returns the words for a moment that has not been found, which name only what it names itself.
   func words(for moment: FaultMoment) -> String {
@@ -26,30 +25,42 @@ extension World {
   }
 
   private func words(for moment: FaultMoment, request: String?) -> String {
+    (moment.isBefore ? "just before " : "") + clause(for: moment, request: request)
+  }
+
+  /// Returns the event in the present if the moment is before it, and otherwise in the perfect.
+  private func clause(for moment: FaultMoment, request: String?) -> String {
+    func says(_ replicas: FaultMoment.Replicas, _ present: String, _ participle: String) -> String {
+      guard moment.isBefore else { return "\(subject(replicas)) \(participle)" }
+      let group = replicas == .all ? "the last replica" : "a replica"
+      return "\(replicas.named?.description ?? group) \(present)"
+    }
     let terms = settings.protocol.terms
     let object = request.map { " " + $0 } ?? ""
+    let client = client(of: moment)?.description ?? "the client"
     switch moment.event {
-    case .reached(let phase, let replicas): return "\(subject(replicas)) \(phase.name)\(object)"
+    case .reached(let phase, let replicas): return says(replicas, phase.verb, phase.name) + object
     case .sent(let kind, let sender):
-      let subject = subject(sender.map(FaultMoment.Replicas.one) ?? .any)
-      if kind == settings.protocol.proposalKind { return "\(subject) proposed\(object)" }
-      let article = kind == newViewKind ? "the" : "its"
-      return "\(subject) sent \(article) \(kind.rawValue)\(request.map { " for " + $0 } ?? "")"
+      let senders = sender.map(FaultMoment.Replicas.one) ?? .any
+      guard kind != settings.protocol.proposalKind else {
+        return says(senders, "proposes", "proposed") + object
+      }
+      let message = "\(kind == newViewKind ? "the" : "its") \(kind.rawValue)"
+      return "\(says(senders, "sends", "sent")) \(message)\(request.map { " for " + $0 } ?? "")"
     case .backupsAskedForView:
       return
         "the \(terms.backup)s have sent their \(settings.protocol.viewChangeKinds[0].pluralName)"
     case .enteredView(let replicas):
-      guard case .view(let view) = moment.topic else {
-        return "\(subject(replicas)) entered the next \(terms.view)"
-      }
-      return "\(subject(replicas)) entered \(formatter.label(view))"
+      let entry = says(replicas, "enters", "entered")
+      guard case .view(let view) = moment.topic else { return "\(entry) the next \(terms.view)" }
+      return "\(entry) \(formatter.label(view))"
     case .stableCheckpoint(let replicas):
       let place = replicas == .all ? " at every replica" : replicas.named.map { " at \($0)" } ?? ""
       guard case .sequence(let n) = moment.topic else { return "a checkpoint is stable" + place }
       return "checkpoint \(n.number) is stable" + place
-    case .result: return "\(client(of: moment)?.description ?? "the client") has a result"
+    case .result: return "\(client) \(moment.isBefore ? "gets" : "has") a result"
     case .requestResent:
-      return "\(client(of: moment)?.description ?? "the client") has resent the request"
+      return "\(client) \(moment.isBefore ? "resends" : "has resent") the request"
     case .timePassed(let time): return "\(time.textInLargestUnit) has passed"
     }
   }
@@ -69,6 +80,21 @@ extension World {
     case .any: "a replica has"
     case .all:
       correctReplicas.count == cluster.replicaCount ? "all have" : "all correct replicas have"
+    }
+  }
+}
+
+extension Milestone {
+  /// The verb for reaching the phase, as in "R1 prepares A".
+  var verb: String {
+    switch self {
+    case .prePrepared: "pre-prepares"
+    case .prepared: "prepares"
+    case .committed: "commits"
+    case .executed: "executes"
+    case .logged: "logs"
+    case .accepted: "accepts"
+    case .chosen: "chooses"
     }
   }
 }

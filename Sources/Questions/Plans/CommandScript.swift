@@ -136,6 +136,25 @@ package struct CommandScript {
     add([.run(Duration(microseconds: time.microseconds - world.now.microseconds))])
   }
 
+  /// Adds the commands that process this many events, and not the next.
+  mutating func run(eventCount: Int) {
+    var copy = world.unobservedCopy
+    let times: [Instant] = (0..<eventCount).map { _ in
+      copy.processOneEvent()
+      return copy.now
+    }
+    guard let last = times.last, let next = copy.nextEvent?.due else { return }
+    // `run` cannot stop between events of one instant, so those take a step each.
+    let tiedCount = times.count { $0 == next }
+    let length =
+      (tiedCount == 0 ? last.microseconds : next.microseconds - 1) - world.now.microseconds
+    let rounded = Duration.milliseconds((length + 999) / 1_000)
+    if tiedCount < eventCount {
+      add([.run(world.now + rounded < next ? rounded : Duration(microseconds: length))])
+    }
+    add(Array(repeating: .step, count: tiedCount))
+  }
+
   /// Runs until no client waits, and returns false if one always does.
   @discardableResult
   mutating func finishRequests() -> Bool { run { !$0.hasWaitingRequest(of: nil) } != nil }

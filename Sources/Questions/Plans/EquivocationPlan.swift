@@ -12,6 +12,10 @@ package import Simulation
 package struct EquivocationPlan {
   package private(set) var commands: [Command] = []
   package private(set) var explanation: String?
+  /// The replicas that get the first request or the true votes, and those that get the others.
+  ///
+  /// This is nil if the replica has no such choice.
+  private(set) var audiences: [[ReplicaID]]?
 
   /// Plans the equivocation of replica `id`.
   ///
@@ -41,12 +45,10 @@ package struct EquivocationPlan {
       let oldEquivocation = world.equivocation(of: primary),
       oldEquivocation.shares.count == 2
     {
-      commands = [
-        .equivocate(
-          primary,
-          Self.makeEquivocation(
-            oldEquivocation.shares.map(\.request), by: primary, with: accomplices, in: world))
-      ]
+      let groups = Self.halves(of: primary, with: accomplices, in: world) ?? []
+      let shares = zip(oldEquivocation.shares.map(\.request), groups).map(
+        Equivocation.GroupProposal.init)
+      commands = [.equivocate(primary, Equivocation(shares: shares))]
     }
     commands.append(.equivocate(id, Equivocation(with: primary)))
     explanation = "both vote for whichever request a replica was sent"
@@ -63,18 +65,37 @@ package struct EquivocationPlan {
       deceived = [last]
       commands = [.equivocate(id, Equivocation(against: last))]
     }
+    sendFalseVotes(by: id, to: deceived, in: world)
+  }
+
+  private mutating func sendFalseVotes(by id: ReplicaID, to deceived: [ReplicaID], in world: World)
+  {
+    audiences = [world.members.replicas.filter { $0 != id && !deceived.contains($0) }, deceived]
     explanation =
       "\(id) sends false votes to \(deceived.joinedAsList()), and true ones to the others"
+  }
+
+  /// Replaces the usual groups; a backup can deceive only one replica, and only in PBFT.
+  mutating func choose(
+    _ groups: [[ReplicaID]], for id: ReplicaID, in world: World, countsCommands: Bool
+  ) {
+    guard audiences != nil else { return }
+    guard world.isLeading(id) else {
+      guard groups[1] != audiences?[1] else { return }
+      commands = [.equivocate(id, Equivocation(against: groups[1][0]))]
+      return sendFalseVotes(by: id, to: [groups[1][0]], in: world)
+    }
+    audiences = groups
+    commands[0] = .equivocate(id, Equivocation(shares: world.proposals(to: groups)))
   }
 
   private mutating func planForPrimary(
     _ id: ReplicaID, with accomplices: [ReplicaID], in world: World, countsCommands: Bool,
     _ requestHint: String
   ) {
-    let clients: [Client] = Array(world.clients.filter { !$0.id.isAdministrator }.prefix(2))
-    let unproposedRequests: [Request?] = clients.map {
-      $0.unansweredRequests.first { world.proposedDigest(of: $0) == nil }
-    }
+    audiences = Self.halves(of: id, with: accomplices, in: world)
+    let clients: [Client] = world.clientsForEquivocation
+    let unproposedRequests: [Request?] = clients.map(world.unproposedRequest)
     guard clients.count == 2, !countsCommands else {
       commands = [.equivocate(id, Equivocation())]
       let hasTwoRequests = unproposedRequests.compactMap(\.self).count == 2
@@ -84,9 +105,6 @@ package struct EquivocationPlan {
         + (clients.count == 2 ? requestHint : "`world clients=2` starts a cluster with two")
       return
     }
-    let requestIDs: [RequestName] = zip(clients, unproposedRequests).map {
-      RequestName($0.id, $1?.timestamp ?? $0.lastTimestamp.next)
-    }
     // By default, `equivocate` picks the first two waiting requests, even if one has already been
     // proposed. So name the requests explicitly if the log holds an unexecuted proposal.
     let hasUnexecutedProposal: Bool =
@@ -95,7 +113,7 @@ package struct EquivocationPlan {
       .equivocate(
         id,
         hasUnexecutedProposal
-          ? Self.makeEquivocation(requestIDs, by: id, with: accomplices, in: world) : Equivocation()
+          ? Equivocation(shares: world.proposals(to: audiences ?? [])) : Equivocation()
       )
     ]
     commands += accomplices.map { .equivocate($0, Equivocation(with: id)) }
@@ -103,46 +121,59 @@ package struct EquivocationPlan {
       of: zip(clients, unproposedRequests).filter { $1 == nil && $0.queue.isEmpty }.map(\.0.id))
   }
 
-  /// Returns an equivocation that sends a different request to each half of the non-colluding
-  /// backups.
+  /// Returns the halves of the backups that do not collude; those that do are in the first.
   ///
-  /// Colluding backups receive `requests[0]`. If there are fewer than two non-colluding backups,
-  /// the simulation chooses the requests and recipients.
-  private static func makeEquivocation(
-    _ requests: [RequestName], by primary: ReplicaID, with accomplices: [ReplicaID], in world: World
-  )
-    -> Equivocation
+  /// If fewer than two do not collude, the result is nil, and the simulation chooses.
+  private static func halves(of primary: ReplicaID, with accomplices: [ReplicaID], in world: World)
+    -> [[ReplicaID]]?
   {
     let backups: [ReplicaID] = world.members.replicas.filter {
       $0 != primary && !accomplices.contains($0)
     }
-    guard backups.count > 1 else { return Equivocation() }
+    guard backups.count > 1 else { return nil }
     let firstHalfCount: Int = (backups.count + 1) / 2
-    return Equivocation(
-      shares: zip(
-        requests, [backups[..<firstHalfCount] + accomplices, Array(backups[firstHalfCount...])]
-      ).map(
-        Equivocation.GroupProposal.init))
-  }
-}
-
-extension EquivocationPlan {
-  /// Returns proposals of one request to a backup, and of another to the other backups.
-  ///
-  /// They are the outstanding or next requests of the first two clients, or of the only one.
-  static func shares(of primary: ReplicaID, against deceived: ReplicaID, in world: World)
-    -> [Equivocation.GroupProposal]
-  {
-    let others = world.members.replicas.filter { $0 != primary && $0 != deceived }
-    var requests: [RequestName] = world.clients.prefix(2).map {
-      RequestName($0.id, $0.outstandingRequest?.timestamp ?? $0.lastTimestamp.next)
-    }
-    requests.append(RequestName(requests[0].client, requests[0].timestamp.next))
-    return [.init(requests[0], others), .init(requests[1], [deceived])]
+    return [backups[..<firstHalfCount] + accomplices, Array(backups[firstHalfCount...])]
   }
 }
 
 extension World {
+  /// Returns a typed command with `against R1` for a primary as the groups that deceive R1.
+  ///
+  /// The simulation applies `against` only to a backup's votes, and stored sessions rely on that.
+  package func withExplicitGroups(_ command: Command) -> Command {
+    if case .among(let protocols, let inner) = command {
+      return .among(protocols, withExplicitGroups(inner))
+    }
+    guard case .equivocate(let id, let equivocation) = command, machines.contains(id),
+      isLeading(id),
+      let deceived = equivocation.deceivedReplica, members.replicas.contains(deceived)
+    else { return command }
+    return .equivocate(
+      id, Equivocation(shares: proposals(to: audiences(of: id, against: deceived))))
+  }
+
+  /// Returns the two groups in which one replica is alone.
+  func audiences(of sender: ReplicaID, against deceived: ReplicaID) -> [[ReplicaID]] {
+    [members.replicas.filter { $0 != sender && $0 != deceived }, [deceived]]
+  }
+
+  /// Gives each group a request that is yet to be proposed, of the first two clients or the only one.
+  func proposals(to groups: [[ReplicaID]]) -> [Equivocation.GroupProposal] {
+    var requests: [RequestName] = clientsForEquivocation.map {
+      RequestName($0.id, unproposedRequest(of: $0)?.timestamp ?? $0.lastTimestamp.next)
+    }
+    requests.append(RequestName(requests[0].client, requests[0].timestamp.next))
+    return zip(requests, groups).map(Equivocation.GroupProposal.init)
+  }
+
+  fileprivate var clientsForEquivocation: [Client] {
+    Array(clients.filter { !$0.id.isAdministrator }.prefix(2))
+  }
+
+  fileprivate func unproposedRequest(of client: Client) -> Request? {
+    client.unansweredRequests.first { proposedDigest(of: $0) == nil }
+  }
+
   /// A request from each of the first two clients that has none outstanding.
   var requestsForEquivocation: [Command] {
     newRequests(

@@ -1,12 +1,11 @@
 internal import PBFT
-internal import PromptLanguage
 internal import Simulation
 
 /// Begins and ends the faults of one group of a schedule, each at its time or its moment.
 struct FaultAgenda {
   private struct Start {
     let due: Instant
-    let item: MenuItem
+    let index: Int
   }
 
   private struct Repair {
@@ -16,28 +15,29 @@ struct FaultAgenda {
 
   private struct Wait {
     let moment: FaultMoment
-    let item: MenuItem
+    let index: Int
   }
 
+  /// The faults; one that has begun is as it was in that state.
+  private(set) var items: [MenuItem]
   private var starts: [Start] = []
   private var repairs: [Repair] = []
   private var waits: [Wait] = []
   private let withSetUps: Bool
   private let context: QuestionContext
 
-  init(_ parts: [FaultSchedule.Part], in world: World, withSetUps: Bool, context: QuestionContext) {
+  init(_ items: [MenuItem], in world: World, withSetUps: Bool, context: QuestionContext) {
+    self.items = items
     self.withSetUps = withSetUps
     self.context = context
     // A set-up may let time pass, or be needless after another fault, so it comes after the others.
-    let ordered = parts.filter(\.item.needsNoSetUp) + parts.filter { !$0.item.needsNoSetUp }
-    for part in ordered {
-      let moment = part.item.moment?.moment
+    let plain = items.indices.filter { items[$0].needsNoSetUp }
+    for index in plain + items.indices.filter({ !plain.contains($0) }) {
+      let moment = items[index].moment?.moment
       if let moment, moment.delay == nil {
-        let finder = MomentFinder(world, in: context)
-        waits.append(Wait(moment: finder.withTopic(moment), item: part.item))
+        waits.append(Wait(moment: MomentFinder(world, in: context).withTopic(moment), index: index))
       } else {
-        let delay = part.delay ?? moment?.delay ?? .seconds(0)
-        starts.append(Start(due: world.now + delay, item: part.item))
+        starts.append(Start(due: world.now + (moment?.delay ?? .seconds(0)), index: index))
       }
     }
     starts.sort { $0.due < $1.due }
@@ -48,8 +48,8 @@ struct FaultAgenda {
     while !starts.isEmpty || !repairs.isEmpty || !waits.isEmpty {
       let due = (starts.map(\.due) + repairs.map(\.due)).min()
       let isDueNow = due.map { $0 <= script.world.now } ?? false
-      if !isDueNow, let item = try reachFirstMoment(by: due, in: &script) {
-        try begin(item, in: &script)
+      if !isDueNow, let index = try reachFirstMoment(by: due, in: &script) {
+        try begin(index, in: &script)
       } else if let due {
         script.run(to: due)
         try performTask(dueAt: due, in: &script)
@@ -61,14 +61,14 @@ struct FaultAgenda {
     throws(CommandError)
   {
     guard let index = repairs.firstIndex(where: { $0.due == due }) else {
-      return try begin(starts.removeFirst().item, in: &script)
+      return try begin(starts.removeFirst().index, in: &script)
     }
     script.repair(repairs.remove(at: index).faults)
   }
 
-  /// Runs to the first of the awaited moments, and returns its fault; nil if none comes by `due`.
+  /// Runs to the first of the awaited moments, and returns the index of its fault; nil if none comes by `due`.
   private mutating func reachFirstMoment(by due: Instant?, in script: inout CommandScript)
-    throws(CommandError) -> MenuItem?
+    throws(CommandError) -> Int?
   {
     let finder = MomentFinder(script.world, in: context)
     let candidates = waits.map { wait in
@@ -79,22 +79,22 @@ struct FaultAgenda {
     let first = candidates.indices.filter { candidates[$0] != nil }.min {
       candidates[$0]?.world.step ?? 0 < candidates[$1]?.world.step ?? 0
     }
-    if let first, let found = candidates[first] {
-      script.add(found.commands)
-      return waits.remove(at: first).item
-    }
-    guard due == nil else { return nil }
-    let wait = waits.removeFirst()
-    // "The new primary" supposes a view change, which no earlier fault has brought about.
-    if withSetUps, wait.item.situation == .startedViewChange {
-      Situation.viewChangeWithRequest.setUp([], in: &script)
-    }
-    script.add(try MomentFinder(script.world, in: context).find(wait.moment).commands)
-    return wait.item
+    guard first != nil || due == nil else { return nil }
+    let wait = waits.remove(at: first ?? 0)
+    let found =
+      if let found = first.flatMap({ candidates[$0] }) { found } else {
+        try finder.find(wait.moment)
+      }
+    script.add(found.commands)
+    items[wait.index].moment = MenuItem.ChosenMoment(found)
+    return wait.index
   }
 
-  private mutating func begin(_ item: MenuItem, in script: inout CommandScript) throws(CommandError)
-  {
+  private mutating func begin(_ index: Int, in script: inout CommandScript) throws(CommandError) {
+    if !script.commands.isEmpty, !items[index].isActive {
+      items[index] = items[index].keepingValues(in: context.moved(to: script.world))
+    }
+    let item = items[index]
     let situation = withSetUps ? item.neededSituation(in: script.world) : nil
     try item.addFault(to: &script, with: situation, in: context)
     guard let period = item.period else { return }

@@ -72,4 +72,27 @@ extension Command {
     default: .cut(links)
     }
   }
+
+  /// The command with one spelling for both `R1<>R2` and `R2<>R1`.
+  var withEndsInOrder: Command {
+    guard let links = linkPattern, links.bothWays, let from = links.from, let to = links.to,
+      to < from
+    else { return self }
+    return onLinks(LinkPattern(from: to, to: from, bothWays: true, only: links.filter))
+  }
+
+  /// The replica that the fault is at, or whose messages it affects.
+  var faultyReplica: ReplicaID? {
+    switch self {
+    case .crash(let id), .restart(let id), .restartEmpty(let id), .silence(let id),
+      .equivocate(let id, _), .misbehave(let id, _), .corruptState(let id), .twin(let id, _),
+      .fire(.replica(let id), _):
+      return id
+    default:
+      guard let links = linkPattern, case .replica(let id)? = links.from,
+        links.to == nil || !links.bothWays
+      else { return nil }
+      return id
+    }
+  }
 }

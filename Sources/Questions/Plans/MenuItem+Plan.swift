@@ -1,7 +1,6 @@
 internal import Evidence
 internal import Language
 internal import PBFT
-internal import PromptLanguage
 internal import Scenarios
 package import Simulation
 
@@ -38,16 +37,17 @@ extension MenuItem {
 
   package func plan(in context: QuestionContext) -> Plan {
     if let refusal { return Plan(problem: refusal) }
-    if let newCluster { return plan(inNewCluster: newCluster) }
+    if let newCluster, !isSetting { return plan(inNewCluster: newCluster) }
     let current: Configuration = context.world.configuration
     switch effect {
     case .toggle, .action: return Plan()
     case .open(let path):
       return Plan(destination: .file(path: path), opening: FileCommand.open(path).text)
     case .setting(let setting, let value):
-      return plan(["\(setting.keyword)=\(value)"], on: current, about: [setting], then: [])
-    case .cluster(let cluster, let commands):
-      return plan([], on: cluster, about: cluster.changedSettings(since: current), then: commands)
+      let others = newCluster.map { [$0.assignments] } ?? []
+      return plan(
+        others + ["\(setting.keyword)=\(value)"], on: current,
+        about: (newCluster?.settings ?? []) + [setting])
     case .commands, .messages, .schedule:
       // A set-up or a trial would solve part of an exercise.
       var plan: Plan = context.countsCommands ? plan(with: nil, context) : planWithSetUp(context)
@@ -65,24 +65,24 @@ extension MenuItem {
   /// Returns whether the item is something to do in the open exercise, and within its limits.
   package func suitsTask(in context: QuestionContext) -> Bool {
     switch effect {
-    case .setting, .cluster: false
+    case .setting: false
     case .action(.toggleLoad): context.objection(to: [.load(every: .milliseconds(300))]) == nil
     case .action, .open, .toggle: true
     case .commands, .messages, .schedule: newCluster == nil && plan(in: context).problem == nil
     }
   }
 
-  private func plan(inNewCluster cluster: Configuration) -> Plan {
+  private func plan(inNewCluster other: OtherCluster) -> Plan {
     var item = self
     item.newCluster = nil
     // A rule's demo, or a cluster with the rule's feature, would not have this size.
     item.demoPath = nil
     item.prominence = .ordinary
-    var plan = item.plan(in: QuestionContext(newCluster: cluster))
-    plan.question.parts.insert(QuestionPart([.replicas], of: cluster), at: 0)
-    plan.question.settings = [.replicas]
-    plan.destination = .newSession(.cluster(cluster, plan.question))
-    plan.opening = "set \(cluster.text(of: [.replicas]))"
+    var plan = item.plan(in: QuestionContext(newCluster: other.configuration))
+    plan.question.parts.insert(other.questionPart, at: 0)
+    plan.question.settings = other.settings
+    plan.destination = .newSession(.cluster(other.configuration, plan.question))
+    plan.opening = "set \(other.assignments)"
     return plan
   }
 
@@ -101,7 +101,7 @@ extension MenuItem {
       let feature = rule.requiredSettingsText
     {
       full = plan(
-        [feature, "without=\(rule.name)"], on: world.configuration, about: [.without], then: [])
+        [feature, "without=\(rule.name)"], on: world.configuration, about: [.without])
     } else if let situation {
       full = plan(with: situation, context)
       let isUseful = full.commands != bare.commands && full.problem == nil
@@ -152,14 +152,14 @@ extension MenuItem {
   )
     throws(CommandError) -> [String]
   {
-    if case .schedule(let schedule) = effect {
+    if case .schedule(var schedule) = effect {
       return try schedule.add(to: &script, withSetUps: !context.countsCommands, in: context)
     }
     guard isTimed else {
       try addFault(to: &script, with: situation, in: context)
       return []
     }
-    let schedule = FaultSchedule(parts: [FaultSchedule.Part(item: self)])
+    var schedule = FaultSchedule(parts: [FaultSchedule.Part(item: self)])
     return try schedule.add(to: &script, withSetUps: situation != nil, in: context)
   }
 
@@ -211,28 +211,26 @@ extension MenuItem {
 
   /// Returns whether the words or the field "Set-up" promise that the fault begins in this situation.
   private func namesMoment(_ situation: Situation) -> Bool {
-    situation.isMoment && (hasTiming || hasOwnMoment || !stageWords.isEmpty)
+    situation.isMoment && (hasTiming || hasOwnMoment)
   }
 
   /// Plans a new cluster, without the set-up if that does not fit the settings.
-  private func plan(
-    _ assignments: [String], on base: Configuration, about settings: [Setting],
-    then commands: [Command]
-  ) -> Plan {
+  private func plan(_ assignments: [String], on base: Configuration, about settings: [Setting])
+    -> Plan
+  {
     func plan(_ others: [String], _ situation: Situation?) -> Plan {
       let text: String = (assignments + others).joined(separator: " ")
       do throws(LanguageError) {
-        let cluster: Configuration =
-          text.isEmpty ? base : try Configuration(parsing: text, base: base)
+        let cluster: Configuration = try Configuration(parsing: text, base: base)
         var script: CommandScript = CommandScript(World(forQuestionIn: cluster))
-        script.ask(commands, in: situation)
-        var question: PlannedQuestion = script.question(
-          questionParts(for: cluster, settings, commands))
+        script.ask([], in: situation)
+        let earlier = newCluster.map { [$0.questionPart] } ?? []
+        var question: PlannedQuestion = script.question(earlier + [QuestionPart(title, titleKind)])
         question.settings = settings
         if Self.changesNothing(question, in: cluster) { question.remark = Self.noEffectRemark }
         return Plan(
           question: question, destination: .newSession(.cluster(cluster, question)),
-          opening: assignments.isEmpty ? PromptCommand.file(.world(cluster)).text : "set \(text)",
+          opening: "set \(text)",
           problem: script.error?.description)
       } catch { return Plan(problem: error.message) }
     }

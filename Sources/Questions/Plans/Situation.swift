@@ -256,7 +256,7 @@ package enum Situation: Hashable, Sendable {
     let lastBackup = world.members.replicas.last { $0 != primary } ?? primary
     let shares: [Equivocation.GroupProposal] =
       self == .impersonation
-      ? EquivocationPlan.shares(of: primary, against: lastBackup, in: world) : []
+      ? world.proposals(to: world.audiences(of: primary, against: lastBackup)) : []
     // Every replica that two quorums must share has to vote for both requests.
     let sharedCount: Int = 2 * world.settings.voteThresholds.quorum - world.cluster.replicaCount
     let colluders: [Command] = world.correctReplicas.filter { $0 != primary }.prefix(

@@ -1,175 +1,176 @@
 internal import Language
 internal import PBFT
-internal import PromptLanguage
-internal import Simulation
+package import Simulation
 
-/// Finds the entry that accounts for every word of a typed question, and the entries that come near.
+/// Finds the entries of the menu for a typed text, with the text's values in their fields.
 ///
-/// It tries the prompt's wordings, a description in plain English, and a search of the entries. If
-/// the whole text has no reading, it reads the clauses one by one. What comes only near is a guess.
+/// It divides the text into clauses, ranks the entries for each, and fills their fields. No command
+/// comes from the text itself.
 package struct MenuReader: Sendable {
-  struct Clause: Hashable {
-    let text: QuestionText
-    let replicasInUse: [ReplicaID]
+  package struct Choice: Sendable {
+    package var item: MenuItem
+    /// The words that neither match the entry nor fill a field.
+    package var unusedWords: [String] = []
+    /// Whether every word is used, and the entry is clearly the best.
+    package var isSure: Bool = true
+    /// Whether no word was only the start of one.
+    package var hasWholeWords: Bool = true
+
+    package init(_ item: MenuItem) { self.item = item }
   }
 
-  static let explanation: String = "This is how the menu reads the text."
+  package static let maxLength: Int = 500
+  /// The number of entries that a text gets if fewer account for it.
+  private static let guessCount: Int = 7
 
-  private var itemsBySubject: [MenuCatalogue.Subject: [MenuItem]] = [:]
-  private var menuSearch: MenuSearch = MenuSearch()
-  /// Each key reads the earlier clauses again.
-  var partsByClause: [Clause: FaultSchedule.Part?] = [:]
-  /// The readers for the clusters that a question has named by their size.
-  private var readersBySize: [Int: MenuReader] = [:]
+  package let context: QuestionContext
+  /// All entries, with the usual values in their fields.
+  package let items: [MenuItem]
+  private let subject: MenuCatalogue.Subject
+  private let selection: MenuSelection
+  private var clauseReader: ClauseReader?
+  /// The reader for the last cluster that a text has described; a struct can hold itself only in an array.
+  private var otherReader: [MenuReader] = []
 
-  package init() {}
-
-  package mutating func items(about subject: MenuCatalogue.Subject, in context: QuestionContext)
-    -> [MenuItem]
-  {
-    let items = itemsBySubject[subject] ?? MenuCatalogue(subject, in: context).items
-    itemsBySubject[subject] = items
-    return items
-  }
-
-  /// Returns the entries that account for every typed word, and then the nearest others.
-  ///
-  /// `moment` has the words for the moment of the fault, if the query is only about the fault.
-  package mutating func search(
-    _ query: MenuQuery, moment: String = "", about selection: MenuSelection,
+  package init(
+    about subject: MenuCatalogue.Subject, selection: MenuSelection = .nothing,
     in context: QuestionContext
-  ) -> [RankedItem] {
-    let items = items(about: query.subject, in: context)
-    return menuSearch.matches(query, among: items, moment: moment).map { match in
-      let item = query.fitting(items[match.index], to: selection, in: context.world)
-      return RankedItem(item, match, for: query)
-    }.sorted { $0.precedes($1) }
+  ) {
+    self.subject = subject
+    self.selection = selection
+    self.context = context
+    items = MenuCatalogue(subject, in: context).items + MenuCatalogue.taskItems(in: context)
   }
 
-  /// Returns the entry for the whole text; `found` has the results of the search.
-  package mutating func read(_ query: MenuQuery, found: [RankedItem], in context: QuestionContext)
-    -> MenuItem?
+  /// Returns the subject for a text that only names a node, as "r2" does.
+  package static func subject(
+    namedBy text: String, or other: MenuCatalogue.Subject, in world: World
+  )
+    -> MenuCatalogue.Subject?
   {
-    let exact = found.first.flatMap { $0.isExact ? $0 : nil }
-    if let reading = query.reading {
-      // At the prompt, `repair` is another word for `heal`, which concerns only the links.
-      if let exact, exact.item.endsEveryFault { return exact.item }
-      return item(for: reading, of: query, in: context)
+    guard !text.trimmed.isEmpty else { return other }
+    guard text.count <= maxLength else { return nil }
+    let tokens = NodeFinder.findingNodes(
+      in: TokenReader.tokens(in: text), of: world)
+    guard tokens.count == 1, let phrase = tokens[0].phrase, phrase.nodes.count == 1 else {
+      return nil
     }
-    if let exact, exact.item.isTitled(query.text) { return exact.item }
-    if let row = row(shownAs: query, in: context) { return row }
-    if let sized = SizedQuestion(query.text), let item = read(sized, in: context) { return item }
-    guard query.invalidOperand == nil else { return nil }
-    return readPlainEnglish(query, found: found, in: context)
-  }
-
-  mutating func item(for reading: TypedQuestion, of query: MenuQuery, in context: QuestionContext)
-    -> MenuItem
-  {
-    MenuCatalogue(query.subject, in: context).item(
-      for: reading, typedAs: query.text, among: items(about: query.subject, in: context))
-  }
-
-  /// Chooses between the table of wordings and the results of the search.
-  private mutating func readPlainEnglish(
-    _ query: MenuQuery, found: [RankedItem], in context: QuestionContext
-  ) -> MenuItem? {
-    let question = QuestionText(query.text)
-    let exact = found.first.flatMap {
-      $0.isExact && !query.onlyMentions($0, in: context.world) ? $0 : nil
-    }
-    // The table would leave out the other fault.
-    if question.presupposesFault, context.world.faultsInForce.isEmpty { return exact?.item }
-    if let description = FaultDescription(
-      question.text, in: context.world, avoiding: query.namedReplicas)
-    {
-      if let entry = description.entry(among: found) { return entry }
-      return Self.item(
-        for: [part(for: description, question, query.subject, in: context)], in: context)
-    }
-    // The words of a name or a phrasing belong together, even if they could be read as clauses.
-    if let exact, exact.isWholeText { return exact.item }
-    return readClauses(of: question, query, exact: exact?.item, in: context)
-  }
-
-  private mutating func readClauses(
-    of question: QuestionText, _ query: MenuQuery, exact: MenuItem?, in context: QuestionContext
-  ) -> MenuItem? {
-    let hasMoment = question.momentDivisions.contains {
-      $0.joiner != .none && isMoment($0.moment, in: context)
-    }
-    if !hasMoment {
-      let isOneClause = question.divisions.isEmpty
-      if let exact, isOneClause || !exact.actsOnCluster { return exact }
-      let wasAlreadyRead = isOneClause && question.text == query.text.lowercased()
-      if wasAlreadyRead { return nil }
-    }
-    guard let parts = read(question, avoiding: query.namedReplicas, after: [], in: context) else {
-      return exact
-    }
-    if let exact, Self.entry(exact, covers: parts) { return exact }
-    return Self.item(for: parts, in: context)
-  }
-
-  /// Returns the entry whose line is the whole text, which may have numbers that no field takes.
-  private mutating func row(shownAs query: MenuQuery, in context: QuestionContext) -> MenuItem? {
-    let text = query.text.lowercased()
-    return items(about: query.subject, in: context).first {
-      !$0.isAboutMessages && $0.shownText.lowercased() == text
+    return switch (phrase.references[0], phrase.nodes[0]) {
+    case (.replica, .replica(let id)): MenuCatalogue.Subject(replica: id, isNamed: true)
+    case (.client, .client(let id)): MenuCatalogue.Subject(replica: other.replica, client: id)
+    default: nil
     }
   }
 
-  /// Reads the rest of a question in a new cluster of its size, unless the present one has that size.
-  private mutating func read(_ sized: SizedQuestion, in present: QuestionContext) -> MenuItem? {
-    func refusal(_ reason: String) -> MenuItem {
-      MenuItem(
-        title: "with \(sized.replicaCount) replicas, \(sized.text)", tag: "", explanation: "",
-        effect: .commands([]), hasOwnMoment: true, refusal: reason)
-    }
-    let cluster: SizedCluster
-    do throws(LanguageError) {
-      cluster = try SizedCluster(replicaCount: sized.replicaCount, from: present)
-    } catch { return refusal(error.message) }
-    let query = cluster.query(sized.text)
-    if let problem = query.invalidOperand { return refusal(problem) }
-    guard !query.onlySelects else { return nil }
-    let reading = withReader(for: cluster) { reader in
-      let found = reader.search(query, about: .nothing, in: cluster.context)
-      return reader.read(query, found: found, in: cluster.context)
-    }
-    guard var item = reading, item.actsOnCluster else { return nil }
-    item.newCluster = cluster.configuration
-    return item
+  /// Returns the entries for a text, the best first.
+  package mutating func choices(for text: String) -> [Choice] {
+    guard text.count <= Self.maxLength else { return [] }
+    return choices(for: TokenReader.tokens(in: text), named: text)
   }
 
-  mutating func withReader<Result>(for cluster: SizedCluster, _ body: (inout MenuReader) -> Result)
-    -> Result
-  {
-    body(&readersBySize[cluster.replicaCount, default: MenuReader()])
+  /// Returns an entry with the selected link or message in the fields that are open.
+  package func fitting(_ item: MenuItem) -> MenuItem {
+    selection.filling(item, about: subject, isSearch: false, in: context)
   }
 
-  /// An entry can itself be several clauses, as "one backup crashes and another is Byzantine" is.
-  private static func entry(_ item: MenuItem, covers parts: [FaultSchedule.Part]) -> Bool {
-    guard item.situation != nil || item.group == .combined,
-      parts.allSatisfy({ $0.item.moment == nil })
-    else { return false }
-    let faultCount: Int = parts.count { $0.item.commands.contains(where: \.isFault) }
-    return item.commands.count(where: \.isFault) >= faultCount
-  }
-
-  private static func item(for parts: [FaultSchedule.Part], in context: QuestionContext) -> MenuItem
-  {
-    if parts.count == 1, parts[0].delay == nil {
-      var item = parts[0].item
-      let finder = MomentFinder(context.world, in: context)
-      if let moment = item.moment?.moment, let found = try? finder.find(moment) {
-        item.moment = MenuItem.ChosenMoment(moment: found.moment, words: found.words)
+  private mutating func choices(for tokens: [QuestionToken], named text: String) -> [Choice] {
+    var reader = clauseReader.take() ?? ClauseReader(items, in: context.world)
+    let named = reader.candidates(named: text)
+    let clauses = reader.clauses(in: tokens)
+    clauseReader = reader
+    var builder = RowBuilder(about: subject, selection: selection, in: context)
+    if clauses.count == 1 || !named.isEmpty {
+      let others = (clauses.count == 1 ? clauses[0].candidates : []).filter { candidate in
+        !named.contains { $0.index == candidate.index || $0.item.isOfFamily(of: candidate.item) }
       }
-      return item
+      let all = named + others.filter(\.usesEnoughWords)
+      let count = max(all.count { $0.precedence != nil }, Self.guessCount)
+      return all.prefix(count).map { builder.choice(for: [($0, false)]) }
     }
-    let schedule: FaultSchedule = FaultSchedule(parts: parts)
-    return MenuItem(
-      title: schedule.words(in: context.world), tag: MenuCatalogue.typedTag,
-      explanation: explanation, effect: .schedule(schedule))
+    let settings = clauses.filter { $0.candidates[0].item.isSetting }
+    if !settings.isEmpty { return choices(inClusterOf: clauses, builder: &builder) }
+    return choices(for: clauses, builder: &builder)
+  }
+
+  /// Returns the best entries together, and then other entries for the first clause that is not sure.
+  private func choices(for clauses: [ClauseReader.RankedClause], builder: inout RowBuilder)
+    -> [Choice]
+  {
+    let best = clauses.map { (candidate: $0.candidates[0], isLater: $0.isLater) }
+    guard let open = clauses.firstIndex(where: { !$0.isSure }) else {
+      return [builder.choice(for: best)]
+    }
+    return clauses[open].candidates.filter(\.item.actsOnCluster).prefix(3).map { candidate in
+      var parts = best
+      parts[open].candidate = candidate
+      var choice = builder.choice(for: parts)
+      choice.isSure = false
+      return choice
+    }
+  }
+
+  /// Reads the faults of a sentence in the cluster that its other clauses describe.
+  private mutating func choices(
+    inClusterOf clauses: [ClauseReader.RankedClause], builder: inout RowBuilder
+  ) -> [Choice] {
+    var settings = clauses.filter { $0.candidates[0].item.isSetting }
+    var faults = clauses.filter { !$0.candidates[0].item.isSetting }
+    if faults.isEmpty { faults = [settings.removeLast()] }
+    let chosen = settings.map { builder.choice(for: [($0.candidates[0], false)]) }
+    let cluster: OtherCluster?
+    do throws(LanguageError) {
+      cluster = try OtherCluster(chosen.map(\.item), from: context.world.configuration)
+    } catch {
+      var refused = chosen[0]
+      refused.item.refusal = error.message
+      return [refused]
+    }
+    var found = choices(for: faults, in: cluster)
+    for index in found.indices {
+      found[index].item.newCluster = cluster
+      found[index].unusedWords = chosen.flatMap(\.unusedWords) + found[index].unusedWords
+      found[index].isSure = found[index].isSure && chosen.allSatisfy(\.isSure)
+    }
+    return found.filter(\.item.canHaveOtherCluster)
+  }
+
+  private mutating func choices(for faults: [ClauseReader.RankedClause], in cluster: OtherCluster?)
+    -> [Choice]
+  {
+    let tokens = faults.enumerated().flatMap { index, clause in
+      let value = QuestionToken.Value.conjunction(isSequence: clause.isLater)
+      let conjunction = QuestionToken(word: "and", typed: "and", terms: ["and"], value: value)
+      return (index == 0 ? [] : [conjunction]) + clause.tokens
+    }
+    guard let cluster else { return choices(for: tokens, named: "") }
+    let other = QuestionContext(newCluster: cluster.configuration)
+    if otherReader.first?.context.world.configuration != other.world.configuration {
+      otherReader = [MenuReader(about: MenuCatalogue.Subject(replica: other.replica), in: other)]
+    }
+    return otherReader[0].choices(for: tokens, named: "")
+  }
+}
+
+extension Candidate {
+  /// An entry that has one word among many is no answer.
+  fileprivate var usesEnoughWords: Bool {
+    let usedCount = (clause.fault + clause.moment + clause.endTokens).count {
+      !$0.isConjunction && !unused.contains($0)
+    }
+    return usedCount >= 2 || filler.rows != [[]] && !item.isAboutMessages
+      || usedCount == 1 && unused.count <= 2
+  }
+}
+
+extension MenuItem {
+  fileprivate func isOfFamily(of other: MenuItem) -> Bool {
+    family != nil && family == other.family
+  }
+
+  fileprivate var canHaveOtherCluster: Bool {
+    switch effect {
+    case .commands, .messages, .schedule, .setting: true
+    case .action, .open, .toggle: false
+    }
   }
 }

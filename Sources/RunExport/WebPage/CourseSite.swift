@@ -1,6 +1,6 @@
 internal import FileFormats
 package import Language
-internal import PromptLanguage
+internal import Questions
 package import Screens
 
 /// A static website with one page for each lesson, links between the lessons, and an index page.

@@ -1,6 +1,6 @@
 internal import PBFT
 internal import Language
-internal import PromptLanguage
+internal import Questions
 
 /// Finds the lessons, exercises and rule demos that answer a question.
 package struct CourseSearch: Sendable {

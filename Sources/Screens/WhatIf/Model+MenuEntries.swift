@@ -8,7 +8,7 @@ extension Model {
     wholeMenu.items.enumerated().compactMap { index, item in
       switch item.effect {
       case .action, .open, .toggle: nil
-      case .commands, .messages, .setting, .cluster, .schedule: (index, item.words(in: world))
+      case .commands, .messages, .setting, .schedule: (index, item.words(in: world))
       }
     }
   }

@@ -41,14 +41,21 @@ extension Model {
       _ = menu.refresh(from: self)
     }
     guard let item = menu.selectedItem, menu.listing.isExact else {
-      let candidates: ArraySlice<MenuItem> = menu.items.prefix(menu.listing.isInvalid ? 0 : 7)
-      if !candidates.isEmpty { printLine("the nearest entries:") }
-      for item in candidates { printLine("  " + item.words(in: world)) }
-      let remark: String =
-        candidates.isEmpty
-        ? "no entry has these words; `fault-menu` lists the entries"
-        : "no entry accounts for every word; to ask one of these, give `what-if` its words"
-      throw InputRefusal("nothing was applied: " + (menu.listing.problem ?? remark))
+      let entries = menu.listing.choices.filter { !$0.item.opensLesson || $0.isSure }
+      guard !entries.isEmpty else {
+        throw InputRefusal(
+          "nothing was applied: \(menu.noMatchReason); `fault-menu` lists the entries")
+      }
+      if let problem = entries[0].item.refusal {
+        throw InputRefusal("nothing was applied: " + problem)
+      }
+      printLine("the nearest entries:")
+      for entry in entries.prefix(7) { printLine("  " + entry.item.words(in: world)) }
+      let reason =
+        menu.unusedWordsText.map { "the first entry does not use \($0)" }
+        ?? "no entry is clearly meant"
+      throw InputRefusal(
+        "nothing was applied: \(reason); to ask one of these, give `what-if` its words")
     }
     printLine("what if: \(item.words(in: menu.earlierWorld ?? world))")
     return try withContext { menu.apply(&$1) }

@@ -6,17 +6,17 @@ internal import Simulation
 /// The contents of the What if menu, and the places in it that take a click.
 extension WhatIfWindow {
   private static let indent: Span = "  "
+  private static let groupCount: Int = MenuItem.Group.allCases.count
 
   func listContent(in scene: Scene) -> ListContent {
     let width: Int = min(max(scene.display.size.columns, minimumBigModeSize.columns) - 4, 88)
-    var lines: [ListContent.Line] = []
-    for index in items.indices {
-      let isNear: Bool =
-        abs(index - selectedItemIndex) <= max(scene.display.size.rows, minimumScreenSize.rows)
-      lines.append(.init(spans: isNear ? line(index, width, scene) : [], itemIndex: index))
+    let lines: [ListContent.Line] = rows(width, scene).map { row in
+      let isSelected = row.contains { $0.itemIndex == selectedItemIndex }
+      return .init(
+        spans: row.map(\.span), itemIndex: isSelected ? selectedItemIndex : row.first?.itemIndex)
     }
     var title: WindowTitle = filter.title(
-      "What if", placeholder: " (type a few letters to search)", scene.glyphs)
+      "What if", placeholder: " (type to search)", scene.glyphs)
     let remark = " (nearest entries)"
     let hasRoom = title.text.columns + remark.columns <= width - 2
     if listing.isGuess(at: 0), hasRoom { title.text += remark }
@@ -61,32 +61,70 @@ extension WhatIfWindow {
     return "apply"
   }
 
-  private func line(_ index: Int, _ width: Int, _ scene: Scene) -> [Span] {
-    let item: MenuItem = items[index]
-    if case .toggle(let group) = item.effect {
-      let heading: String = "\(listing.openGroups.contains(group) ? "-" : "+") \(item.title)"
-      return [
-        Span(heading.leftAligned(width - item.tag.columns), Style(.label, .bold)),
-        Span(item.tag, .muted),
-      ]
+  /// Returns the rows of the list.
+  ///
+  /// An entry may have several, and closed groups share theirs.
+  private func rows(_ width: Int, _ scene: Scene) -> [[FieldSpan]] {
+    var rows: [[FieldSpan]] = []
+    var followsClosedGroup = false
+    for (index, choice) in listing.choices.enumerated() {
+      guard case .toggle(let group) = choice.item.effect else {
+        let distance = abs(index - selectedItemIndex)
+        let isNear =
+          distance <= max(scene.display.size.rows, minimumScreenSize.rows) + Self.groupCount
+        rows +=
+          isNear ? self.rows(of: index, width, scene) : [[FieldSpan(span: "", itemIndex: index)]]
+        followsClosedGroup = false
+        continue
+      }
+      let isOpen = listing.openGroups.contains(group)
+      let heading = heading(of: group, at: index, isOpen: isOpen, scene)
+      let longer = rows.last.map { $0 + [heading] } ?? []
+      if followsClosedGroup, !isOpen, longer.map(\.span).columns <= width {
+        rows[rows.count - 1] = longer
+      } else {
+        rows.append([heading])
+      }
+      followsClosedGroup = !isOpen
     }
+    return rows
+  }
+
+  private func heading(of group: MenuItem.Group, at index: Int, isOpen: Bool, _ scene: Scene)
+    -> FieldSpan
+  {
+    let title = "\(isOpen ? "-" : "+") \(group.rawValue)"
+    let shown =
+      index == selectedItemIndex
+      ? text(scene.glyphs.arrowLeft) + title + text(scene.glyphs.arrowRight) : " \(title) "
+    return FieldSpan(span: Span(shown, Style(.label, .bold)), itemIndex: index)
+  }
+
+  private func rows(of index: Int, _ width: Int, _ scene: Scene) -> [[FieldSpan]] {
+    let item: MenuItem = listing.choices[index].item
     let isAvailable = isAvailable(index, scene)
     let (mark, style): (String, Style) =
       item.isActive
       ? (text(scene.glyphs.received), .fault)
       : isAvailable ? (" ", .plain) : (text(scene.glyphs.rejected), .muted)
-    var spans = [Span(mark + " ", style)] + sentence(of: index, style: style, scene).map(\.span)
     let tag = tag(of: index, isAvailable: isAvailable)
-    // The sentence matters more than the tag.
-    guard width >= 56, spans.columns + 1 + tag.columns <= width else {
-      return Self.truncated(spans, to: width, ellipsis: text(scene.glyphs.ellipsis))
+    return sentences(of: index, style: style, scene).enumerated().map { row, sentence in
+      var spans = [FieldSpan(span: Span(row == 0 ? mark + " " : "  ", style))] + sentence
+      let gap = width - spans.map(\.span).columns - tag.columns
+      // The sentence matters more than the tag.
+      if row == 0, width >= 56, gap > 0 {
+        spans += [
+          FieldSpan(span: Span("".leftAligned(gap), style)), FieldSpan(span: Span(tag, .muted)),
+        ]
+      }
+      return Self.truncated(spans, to: width, ellipsis: text(scene.glyphs.ellipsis)).map {
+        FieldSpan(span: $0.span, field: $0.field, itemIndex: index)
+      }
     }
-    spans.append(Span("".leftAligned(width - spans.columns - tag.columns), style))
-    return spans + [Span(tag, .muted)]
   }
 
   private func isAvailable(_ index: Int, _ scene: Scene) -> Bool {
-    let item = items[index]
+    let item = listing.choices[index].item
     if index == selectedItemIndex { return plan?.problem == nil }
     guard item.refusal == nil, !listing.forbiddenIndices.contains(index) else { return false }
     guard item.startsWithItsCommand, let command = item.commands.first else { return true }
@@ -94,36 +132,41 @@ extension WhatIfWindow {
   }
 
   private func tag(of index: Int, isAvailable: Bool) -> String {
-    let item = items[index]
+    let item = listing.choices[index].item
     if item.isActive { return item.isPartlyActive ? "active on some links" : "active" }
     guard isAvailable else { return "unavailable" }
     return if case .messages = item.effect { "" } else { item.tag }
   }
 
-  private static func truncated(_ spans: [Span], to width: Int, ellipsis: String) -> [Span] {
-    guard spans.columns > width else { return spans }
-    var kept: [Span] = []
-    for span in spans {
-      let room = width - kept.columns
-      guard span.columns + ellipsis.columns <= room else {
-        let end = (span.text + "  " + ellipsis).truncated(toColumns: room, ellipsis: ellipsis)
-        return kept + [Span(end, span.style)]
+  private static func truncated(_ spans: [FieldSpan], to width: Int, ellipsis: String)
+    -> [FieldSpan]
+  {
+    guard spans.map(\.span).columns > width else { return spans }
+    var kept: [FieldSpan] = []
+    for piece in spans {
+      let room = width - kept.map(\.span).columns
+      guard piece.span.columns + ellipsis.columns <= room else {
+        let end = (piece.span.text + "  " + ellipsis).truncated(toColumns: room, ellipsis: ellipsis)
+        return kept + [FieldSpan(span: Span(end, piece.span.style), field: piece.field)]
       }
-      kept.append(span)
+      kept.append(piece)
     }
     return kept
   }
 
-  private func sentence(of index: Int, style: Style, _ scene: Scene) -> [FieldSpan] {
+  private func sentences(of index: Int, style: Style, _ scene: Scene) -> [[FieldSpan]] {
     let isSelected = index == selectedItemIndex
-    let edited = isSelected ? editor?.sentence : nil
+    let edited = isSelected ? editor?.rows : nil
     let focused = isSelected ? field : nil
-    return (edited ?? items[index].sentence(in: earlierWorld ?? scene.world)).pieces.map { piece in
-      let text = piece.text.escapingControlCharacters
-      guard let field = piece.field.map(Field.item) else {
-        return FieldSpan(span: Span(text, style))
+    let rows = edited ?? listing.choices[index].item.rows(in: earlierWorld ?? scene.world)
+    return rows.map { row in
+      row.pieces.map { piece in
+        let text = piece.text.escapingControlCharacters
+        guard let field = piece.field.map(Field.item) else {
+          return FieldSpan(span: Span(text, style))
+        }
+        return fieldSpan(text, for: field, isFocused: field == focused, scene)
       }
-      return fieldSpan(text, for: field, isFocused: field == focused, scene)
     }
   }
 
@@ -172,22 +215,23 @@ extension WhatIfWindow {
 
   private func detail(_ scene: Scene, _ width: Int) -> [[Span]] {
     guard let item = selectedItem, let editor else {
-      return [[Span(listing.problem ?? filter.noMatchMessage)]]
+      return [[Span(filter.noMatchMessage)]]
     }
+    let unused =
+      unusedWordsText.map { [[Span("Not used: \($0)".escapingControlCharacters, .fault)]] } ?? []
     if isAwaitingConfirmation {
-      let question = confirmationQuestion(in: scene.world).escapingControlCharacters
-      return [
-        [Span(question, Style(.fault, .bold))], [Span("Press Enter again to apply it.")],
-      ] + (editor.plan.lines.isEmpty ? [] : [commandLine(editor.plan)])
+      let words = item.words(in: earlierWorld ?? scene.world).escapingControlCharacters
+      return unused + [[Span("Did you mean \"\(words)\"?", Style(.fault, .bold))]]
+        + (editor.plan.lines.isEmpty ? [] : [commandLine(editor.plan)])
     }
     switch item.effect {
     case .toggle: return [[Span(item.explanation)]]
     case .action(let action):
-      return [[Span(item.explanation)], keyLine(for: Action(action), scene)]
+      return unused + [[Span(item.explanation)], keyLine(for: Action(action), scene)]
     default: break
     }
     let plan = editor.plan
-    var lines = detailFieldRows(width, scene).map { $0.map(\.span) }
+    var lines = detailFieldRows(width, scene).map { $0.map(\.span) } + unused
     if let problem = typing.problem {
       lines.append([Span(problem.escapingControlCharacters, .fault)])
     } else if let problem = plan.problem {
@@ -196,9 +240,9 @@ extension WhatIfWindow {
       lines.append(commandLine(plan))
       if let remark = plan.question.remark { lines.append([Span(remark, .fault)]) }
     }
-    let sentence = sentence(of: selectedItemIndex, style: .plain, scene).map(\.span)
-    let isCutOff = Self.indent.columns + sentence.columns > width
-    return lines + [isCutOff ? sentence : [Span(explanation(editor))]]
+    let cutOff = sentences(of: selectedItemIndex, style: .plain, scene).map { $0.map(\.span) }
+      .filter { Self.indent.columns + $0.columns > width }
+    return lines + (cutOff.isEmpty ? [[Span(explanation(editor))]] : cutOff)
   }
 
   private func commandLine(_ plan: MenuItem.Plan) -> [Span] {
@@ -233,32 +277,33 @@ extension WhatIfWindow {
     if layout.detailRegion.contains(position) {
       let rows = detailFieldRows(content.minimumWidth, context.scene)
       let row = rows.dropFirst(position.y - layout.detailRegion.y).first
-      clicked = row?.field(atColumn: position.x - layout.detailRegion.x)
+      clicked = row?.piece(atColumn: position.x - layout.detailRegion.x)?.field
       if row != nil, clicked == nil { return }
     } else {
-      guard let row = layout.list.index(at: position), let line = content.lines[row].itemIndex
-      else { return }
-      index = line
-      let column = position.x - layout.list.region.x - Self.indent.columns
-      clicked = sentence(of: index, style: .plain, context.scene).field(atColumn: column)
+      guard let place = layout.list.index(at: position) else { return }
+      let row = rows(content.minimumWidth, context.scene)[place]
+      let piece = row.piece(atColumn: position.x - layout.list.region.x)
+      index = (piece ?? row.last)?.itemIndex ?? index
+      clicked = piece?.field
     }
     guard index == selectedItemIndex, let clicked else { return click(line: index, &context) }
     change(clicked, by: 1, &context)
   }
 }
 
-/// A piece of a line, with the field that a click on it changes.
+/// A piece of a line, with the item that a click on it selects and the field that it changes.
 private struct FieldSpan {
   let span: Span
   var field: WhatIfWindow.Field?
+  var itemIndex: Int?
 }
 
 extension [FieldSpan] {
-  fileprivate func field(atColumn column: Int) -> WhatIfWindow.Field? {
+  fileprivate func piece(atColumn column: Int) -> FieldSpan? {
     var start = 0
     for piece in self {
       let end = start + piece.span.columns
-      if (start..<end).contains(column) { return piece.field }
+      if (start..<end).contains(column) { return piece }
       start = end
     }
     return nil

@@ -57,7 +57,24 @@ struct WhatIfWindow: ListWindow {
 
   var search: SearchFilter? { filter }
   var selectedItem: MenuItem? {
-    items.indices.contains(selectedItemIndex) ? items[selectedItemIndex] : nil
+    selectedChoice?.item
+  }
+
+  private var selectedChoice: MenuReader.Choice? {
+    listing.choices.dropFirst(selectedItemIndex).first
+  }
+
+  /// Names the typed words that the selected item has no use for; nil if there are none.
+  var unusedWordsText: String? {
+    let words = selectedChoice?.unusedWords.uniqued() ?? []
+    return words.isEmpty ? nil : words.map { "\"\($0)\"" }.joined(separator: ", ")
+  }
+
+  /// Says why the text has no entry.
+  var noMatchReason: String {
+    filter.text.count > MenuReader.maxLength
+      ? "a question can have at most \(MenuReader.maxLength) characters"
+      : "no entry has these words"
   }
 
   /// What the selected item does.
@@ -91,9 +108,10 @@ struct WhatIfWindow: ListWindow {
     if editor.item.isActive { return fields(.time, .messages(.delay), .messages(.percent)) }
     let details: [Field] = [.lastQuestion, .item(.setUp)]
     // A search has already chosen the node and the kind of message.
-    if listing.isSearch { return fields(.messages(.extent), .time) + details }
+    if listing.isSearch { return fields(.messages(.extent), .time, .audience(1)) + details }
     let hasFieldsInLine = editor.fields != editor.detailFields
-    return hasFieldsInLine ? fields(.messages(.kind)) : details
+    // A link's direction stands before its ends, but is changed less often.
+    return hasFieldsInLine ? fields(.messages(.kind), .replica) : details
   }
 
   /// The field that takes digits, and what they mean there; nil if they select a replica.
@@ -166,16 +184,15 @@ struct WhatIfWindow: ListWindow {
   }
 
   private mutating func findItems(_ state: some SharedState) {
-    let query: MenuQuery = MenuQuery(filter.text, about: subject, in: state.world)
     listing.update(
-      for: query, about: MenuSelection(selection), in: state.questionContext,
-      library: state.scenarioLibrary)
+      for: filter.text, about: subject, selection: MenuSelection(selection),
+      in: state.questionContext, library: state.scenarioLibrary)
     needsSearch = false
     editedIndices = []
     focus(on: nil)
     let firstInactive = items.firstIndex { !$0.isActive } ?? 0
     selectedItemIndex = firstInactive
-    guard !listing.isSearch, selection.isTraffic, !query.subject.isNamed else { return }
+    guard !listing.isSearch, selection.isTraffic, filter.isEmpty, !subject.isNamed else { return }
     let general = items[firstInactive...].firstIndex {
       if case .messages = $0.effect { true } else { false }
     }
@@ -190,8 +207,9 @@ struct WhatIfWindow: ListWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     if case .character = key {} else { leadingDigit = nil }
-    if case .toggle(let group) = selectedItem?.effect, key == .left || key == .right {
-      set(group, isOpen: key == .right, &context)
+    // The headings of closed groups stand side by side.
+    if case .toggle = selectedItem?.effect, key == .left || key == .right {
+      moveSelection(by: key == .left ? -1 : 1, among: items.count, &context)
       return true
     }
     if let problem = typing.problem, [.tab, .backTab, .character(":")].contains(key) {
@@ -229,7 +247,8 @@ struct WhatIfWindow: ListWindow {
     if let problem = typing.problem {
       context.showError(problem)
     } else if case .toggle(let group) = selectedItem?.effect {
-      set(group, isOpen: !listing.openGroups.contains(group), &context)
+      listing.openGroups.formSymmetricDifference([group])
+      needsSearch = true
     } else if needsConfirmation {
       isAwaitingConfirmation = true
     } else {
@@ -242,25 +261,9 @@ struct WhatIfWindow: ListWindow {
     listing.isGuess(at: selectedItemIndex) && plan?.problem == nil && !isAwaitingConfirmation
   }
 
-  /// Asks whether the selected item is meant, and says what it leaves out of the text.
-  func confirmationQuestion(in world: World) -> String {
-    guard let item = selectedItem else { return "" }
-    let question = "Did you mean \"\(item.words(in: earlierWorld ?? world))\"?"
-    let ignored = item.unusedOperands.uniqued().map { "\"\($0)\"" }
-    return ignored.isEmpty ? question : "\(question) It ignores \(ignored.joinedAsList())."
-  }
-
   mutating func handleWheel(by distance: Int, _ context: inout ActionContext) {
     leadingDigit = nil
     moveSelection(by: distance, among: items.count, &context)
-  }
-
-  private mutating func set(_ group: MenuItem.Group, isOpen: Bool, _ context: inout ActionContext) {
-    if isOpen == listing.openGroups.contains(group) {
-      context.showError("this group is already \(isOpen ? "open" : "closed")")
-    }
-    if isOpen { listing.openGroups.insert(group) } else { listing.openGroups.remove(group) }
-    needsSearch = true
   }
 
   private mutating func type(_ character: Character, _ context: inout ActionContext) {
@@ -312,21 +315,21 @@ struct WhatIfWindow: ListWindow {
 
   /// Stores the changed item in the list, so that it keeps its values while another is selected.
   private mutating func keepEdits() {
-    if let item = editor?.item { listing.items[selectedItemIndex] = item }
+    if let item = editor?.item { listing.choices[selectedItemIndex].item = item }
     editedIndices.insert(selectedItemIndex)
   }
 
   func apply(_ context: inout ActionContext) {
     guard var plan else {
-      return context.showError(listing.problem ?? "nothing matches the search")
+      return context.showError(noMatchReason)
     }
     if let problem = plan.problem { return context.showError(problem) }
     if case .action(let action) = selectedItem?.effect {
       return context.request(.closeWindow, .action(Action(action)))
     }
-    if let item = selectedItem, !editedIndices.contains(selectedItemIndex) {
+    if selectedChoice?.hasWholeWords ?? false, !editedIndices.contains(selectedItemIndex) {
       let world: World = earlierWorld ?? context.scene.world
-      plan = plan.keeping(typedText: filter.text, for: item, in: world)
+      plan = plan.keeping(typedText: filter.text, in: world)
     }
     guard plan.effect == .none else { return context.request(.eventLoopEffect(plan.effect)) }
     var question: PlannedQuestion = plan.question

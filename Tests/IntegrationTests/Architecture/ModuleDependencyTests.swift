@@ -37,7 +37,7 @@ import Testing
     ],
     "RunExport": [
       "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "FileFormats",
-      "PromptLanguage", "Cells", "Screens",
+      "Questions", "Cells", "Screens",
     ],
     "Terminal": ["Cells", "CTerminal", "Glibc", "Musl", "Darwin"],
     "Platform": ["FoundationEssentials", "Foundation", "Glibc", "Musl"],

@@ -38,8 +38,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("bthe primary equiv\nO", "the primary R0 equivocates"),
-    ("bdelay R1>R2 500ms\nO", "we delay messages from R1 to R2 by 500 ms"),
+    ("bthe primary equiv\nO", "the primary R0 proposes A to R1 R2 and B to R3"),
+    ("bdelay R1>R2 500ms\nO", "the link from R1 to R2 is 500 ms slower"),
     (
       ":cut R1<>R2\n:cut R1<>R3\n:cut R2<>R3\nO:heal\nO",
       "3 links are cut, and the links work again"

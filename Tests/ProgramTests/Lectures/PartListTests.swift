@@ -18,7 +18,7 @@ import Testing
     ("b7\ncOUU", ["the primary R0 crashes in a cluster of 7 replicas"]),
     ("cO®", ["the primary R0 crashes"]),
     ("cU2cO", ["R2 crashes"]), ("cOUcO␛O", ["the primary R0 crashes"]),
-    ("bprimary equiv\nO", ["the primary R0 equivocates"]),
+    ("bprimary equiv\nO", ["the primary R0 proposes A to R1 R2 and B to R3"]),
     ("b7\nO", ["the cluster has 7 replicas"]),
     ("3dO", ["messages from R3 are delayed by 500 ms"]),
     ("blose new\nO", ["we lose NEW-VIEWs in view 1"]),

@@ -161,13 +161,10 @@ import Testing
     for replicaIndex in replicaCount == 4
       ? Array(replicaIndices) : Sweep.sample(replicaIndices, offset: 5)
     {
-      for word in ["partition", "partition 2"] {
+      for word in ["two halves", "two other halves"] {
         var driver = try ScreenDriver(replicas: replicaCount)
         driver.press(.character(Character("\(replicaIndex)")), .character("b"))
-        driver.type("halves")
-        let index = try #require(driver.menu?.items.firstIndex { $0.tag == word })
-        driver.press(.down, times: index)
-        driver.press(.enter)
+        try driver.ask("the network splits into \(word)\n")
         let network = NetworkSummary(driver.model.world)
         #expect(
           network.partitionSides.count == 2 && network.otherFaults.isEmpty,
@@ -179,8 +176,7 @@ import Testing
         #expect(largestSideSize < driver.model.world.settings.voteThresholds.quorum)
         driver.press(.character("b"))
         #expect(driver.shows("● the network splits into"))
-        try driver.select("every link works again")
-        driver.press(.enter)
+        try driver.ask("heal\n")
         #expect(driver.model.world.linkFaults.isEmpty)
       }
     }

@@ -54,7 +54,8 @@ import Testing
       "NEW-VIEW A",
       "A keeps seq 1"),
     Question(
-      "What if the primary is only slow?", within: 6, "b s l enter )", "view 1 primary R1",
+      "What if the primary is only slow?", within: 10, "b v e r y space s enter )",
+      "view 1 primary R1",
       "faulty 0/1", "R0 slow"),
     Question(
       "What if a backup lies to the client?", within: 12, "3 b l i e enter ] ] ] ] Q", "○ \"LIE\"",

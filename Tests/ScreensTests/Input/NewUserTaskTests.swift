@@ -154,7 +154,7 @@ import Testing
     #expect(driver.shows("R0 ★ EQUIVOCATES"))
     try driver.ask("b")
     #expect(
-      driver.text.containsWords("[the primary R0] sends conflicting messages active"),
+      driver.text.containsWords("● [the primary R0] proposes one request to [R1 R2] and another"),
       "\(driver.text)")
   }
 

@@ -64,7 +64,7 @@ import Testing
     ("d", "", "3 PRE-PREPAREs from R0 are delayed"),
     ("blose new\n", "", "3 NEW-VIEWs from R1 are lost"),
     ("c1c", "n=7", "R1, the primary of view 1, has crashed"),
-    ("bwrong repl\n", "", "send the false result \"LIE\""),
+    ("btwo replicas send the same wrong reply\n", "", "send the false result \"LIE\""),
     (":misbehave R0 invent-request\n", "", "R0 proposes the forged A at seq 1."),
     ("bproposes twice\n", "", "at seq 2 as already executed"),
     ("cO␛c", "", "so it commits A, executes it"),

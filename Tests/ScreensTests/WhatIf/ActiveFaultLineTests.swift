@@ -12,7 +12,7 @@ import Testing
     var driver = try ScreenDriver("")
     try driver.ask("N/dCb")
     #expect(driver.faultsInForce == ["delay R0<>R1 500ms"])
-    driver.expectPhrases(["● the link between [R0] and [R1] is [500 ms] slower"])
+    driver.expectPhrases(["● the link [between] [R0] and [R1] is [500 ms] slower"])
     #expect(driver.menu?.items.count(where: \.isActive) == 1)
   }
 
@@ -24,7 +24,9 @@ import Testing
 
   @Test(arguments: [
     ("crash R2", "backup R2 crashes"), ("silence R0", "the primary R0 sends nothing"),
-    ("equivocate R0 votes", "the primary R0 sends conflicting messages"),
+    ("equivocate R0 votes", "the primary R0 proposes A to R1 R2 and B to R3"),
+    ("equivocate R0 alice/1>R2 bob/1>R1,R3", "the primary R0 proposes A to R2 and B to R1 R3"),
+    ("delay R1>R2 1s", "the link from R1 to R2 is 1 s slower"),
     ("misbehave R2 withhold PREPARE to R1,R3", "backup R2 withholds PREPAREs from R1 and R3"),
     ("misbehave R0 slow 700ms", "the primary R0 proposes slowly, 700 ms late"),
     ("twin R3 R0 | R1 R2", "backup R3 runs as two copies"),

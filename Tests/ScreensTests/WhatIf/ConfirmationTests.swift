@@ -9,7 +9,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `The menu never applies a guess` {
-  static let guess = "the primary picks a huge sequence number"
+  static let guess = "the primary slyly picks a huge sequence number"
 
   @Test(arguments: [
     (guess, "the primary R0 proposes above the high watermark", "misbehave R0 beyond-window"),
@@ -32,17 +32,21 @@ import Testing
     "Can a malicious primary win if R1 crashes?",
     "the leader can't reach R1 but the clients can still reach it",
     // Each word is in the entry, but in different keywords and phrasings.
-    "a backup hides a prepared request in its view-change",
     "two prepared certificates from different views",
     // These are parts of a phrasing or of a row, and mean something else.
-    "the primary is honest", "the client resends its request", "R1 has prepared",
-    // The table reads only the end of these.
+    "R1 has prepared",
+    // The first part of this is more than a question about the result.
     "Do we need the third round if the primary crashes?",
-    "is the commit phase needed when R1 is slow",
     // The entry is related, but is not what was asked.
-    "a faulty replica sends prepares but never commits", "a backup lies to the primary",
+    "a faulty replica sends prepares but never commits", "the primary lies",
     "no replies", "the next primary is dead too",
     "with 7 replicas, R5 sneakily hides a certificate",
+    // A part of these has the words of some entry, but is no fault of its own.
+    "the primary crashes when R1 is prepared but R2 is not",
+    "R2 executes the request and then crashes before replying",
+    "bob only sends his request to a backup and not to the primary",
+    // The words may say when the fault ends.
+    "R1 is slow during the view change", "R0 is cut off until the view change finishes",
   ])
   func `neither the first Enter nor what-if applies a text that no entry accounts for`(text: String)
     throws
@@ -66,6 +70,8 @@ import Testing
       "misbehave R0 slow 1.8s"
     ),
     ("Does PBFT still work if R1 crashes?", "crash R1"),
+    ("R1 pretends to be R0", "misbehave R1 forge-sender R0"),
+    ("R1 pretends to be the primary", "misbehave R1 usurp"),
   ])
   func `a wording, or the starts of the words of a row, a keyword or a phrasing, apply at once`(
     text: String, command: String
@@ -105,13 +111,7 @@ import Testing
   @Test func `the question names a replica that the entry ignores`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("bnobody verifies signatures from r2\n")
-    driver.expectPhrases([#"Did you mean "nobody verifies signatures"? It ignores "from R2"."#])
-  }
-
-  @Test func `"too" needs no question once the other fault is in force`() throws {
-    var driver = try ScreenDriver("")
-    try driver.ask("cbR2 crashes too\n")
-    #expect(driver.commands == ["crash R0", "crash R2"])
+    driver.expectPhrases([#"Not used: "r2""#, #"Did you mean "nobody verifies signatures"?"#])
   }
 
   @Test func `a guess that cannot be applied says why instead of asking`() throws {

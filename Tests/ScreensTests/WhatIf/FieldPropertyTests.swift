@@ -78,11 +78,12 @@ import Testing
   /// Selects a fault that is not in force yet, and changes its fields with the keys.
   private func chooseFault(in driver: inout ScreenDriver, using random: inout SplitMix64) throws {
     var menu = WhatIfWindow(
-      about: driver.model.selection, in: driver.model, opening: [.faults, .byzantine, .clients])
+      about: driver.model.selection, in: driver.model,
+      opening: [.crashes, .network, .byzantine, .clients])
     let faults = menu.items.indices.filter {
       let item = menu.items[$0]
       let isLasting = item.commands.contains(where: \.isLastingFault) || item.commands.isEmpty
-      return item.takesMoment && !item.isActive && item.group != .rules && item.group != .combined
+      return item.takesMoment && !item.isActive && !item.isCombined
         && isLasting
     }
     // Half of the questions come from the first page, which has the general entry.
@@ -126,6 +127,7 @@ private struct AskedFault {
     if let delay = chosen.moment.delay {
       return before.now == history.world(at: start).now + delay ? [] : ["the wait is wrong"]
     }
+    if chosen.moment.isBefore { return problemsOfMoment(chosen, before: faultStep) }
     if chosen.moment.isArranged {
       return holds(chosen, at: faultStep - 1) ? [] : ["the moment was not arranged"]
     }
@@ -137,6 +139,26 @@ private struct AskedFault {
     }
     return step > start && hasOnlyCommandsBetween
       ? [] : ["the moment is step \(step), and the fault \(faultStep)"]
+  }
+
+  /// Without the fault, the very next event must be the one that the words name.
+  private func problemsOfMoment(_ chosen: MenuItem.ChosenMoment, before faultStep: Int) -> [String]
+  {
+    var last = faultStep - 1
+    while last > start, history.recordedAction(after: last - 1)?.isCommand == true { last -= 1 }
+    var world = history.world(at: last)
+    let events = (try? world.perform(.step)) ?? []
+    let isNext = events.contains { event in
+      switch event.kind {
+      case .send(_, let message, let from, _, _):
+        ["its", "the"].contains {
+          chosen.words.contains("\(from) sends \($0) \(message.kind.rawValue)")
+        }
+      case .observed(let node, .executed): chosen.words.contains("\(node) executes")
+      default: false
+      }
+    }
+    return isNext ? [] : ["the next event is another"]
   }
 
   /// Decides from the words, the replicas' state and the trace.
@@ -215,6 +237,8 @@ private struct AskedFault {
     if let spared = line.firstMatch(of: #/all but (R\d+)/#) {
       expected.removeAll { $0 == spared.1 }
     }
+    // The short command of an equivocation leaves its usual groups to the simulation.
+    if case .equivocate(let id, Equivocation()) = faults[0] { expected = ["\(id)"] }
     if editor.item.group == .byzantine || editor.item.group == .clients, !line.contains("withholds")
     {
       expected.removeAll { $0.count > 3 && $0.first?.isUppercase == true }
@@ -225,7 +249,8 @@ private struct AskedFault {
     }
     let verbs = [
       "crashes": "crash", "slower": "delay", "sends nothing": "silence|mute", "is cut off": "cut",
-      "conflicting messages": "equivocate", "splits": "partition", "lose ": "cut|lose|drop",
+      "conflicting messages": "equivocate", "equivocates": "equivocate", "proposes A": "equivocate",
+      "splits": "partition", "lose ": "cut|lose|drop",
       "delay ": "delay|hold", "hold ": "hold", "duplicate ": "duplicate", "withholds": "withhold",
     ]
     let wrongVerbs = verbs.filter { words, names in

@@ -24,7 +24,7 @@ import Testing
     for (index, keys) in ["", "O␛"].enumerated() {
       var start = try ScreenDriver.withRuleDemos()
       try start.ask(keys)
-      var items = MenuCatalogue(.init(replica: ReplicaID(0)), in: start.model.questionContext).items
+      var items = start.everyEntry
       // An entry that stands for a key, such as the one for traffic, has no plan to compare.
       items.removeAll { if case .action = $0.effect { true } else { false } }
       // The tests start from ideal signatures, and the program from real ones.

@@ -14,7 +14,7 @@ import Testing
     driver.press(.character("b"), .down, .down, .character("1"), .tab, two, .tab, two, .enter)
     #expect(driver.faultsInForce == ["delay R1<>R2 2s"])
     driver.press(.character("b"), .up)
-    driver.expectPhrases(["● the link between [R1] and [R2] is ◄2 s► slower"])
+    driver.expectPhrases(["● the link [between] [R1] and [R2] is ◄2 s► slower"])
     driver.press(.character("1"), .enter)
     #expect(driver.faultsInForce == ["delay R1<>R2 1s"])
     #expect(driver.commands == ["delay R1<>R2 2s", "delay R1<>R2 1s"])
@@ -29,10 +29,10 @@ import Testing
   ) throws {
     var driver = try ScreenDriver("")
     try driver.ask("b")
-    try driver.select("the links from")
+    try driver.select("the link between")
     try driver.focus(on: .field(.time))
     try driver.ask(typed)
-    #expect(driver.plannedLines == "delay R0>* \(time)" && driver.menu?.filter.isEmpty == true)
+    #expect(driver.plannedLines == "delay R0<>R3 \(time)" && driver.menu?.filter.isEmpty == true)
   }
 
   @Test func `Backspace takes a digit back, and a value that cannot be used changes nothing`()
@@ -97,6 +97,8 @@ import Testing
   func `a digit outside a field chooses the first end of a link`(verb: String) throws {
     var driver = try ScreenDriver("")
     try driver.ask("b")
+    try driver.select("Network")
+    driver.press(.enter)
     try driver.select(verb)
     try driver.ask("2")
     #expect(driver.sentence?.hasPrefix("the link between R2 and") == true)

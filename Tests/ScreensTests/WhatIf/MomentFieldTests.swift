@@ -17,7 +17,8 @@ import Testing
     #expect(
       try driver.values(of: .when) == [
         "now", "R0 has proposed A", "R1 has pre-prepared A", "R1 has prepared A",
-        "only R1 has prepared A (arranged)", "all have prepared A", "R1 has committed A",
+        "only R1 has prepared A (arranged)", "just before R0 sends its COMMIT for A",
+        "all have prepared A", "just before R0 executes A", "R1 has committed A",
         "R1 has executed A", "only R1 has executed A (arranged)", "alice has a result",
         "checkpoint 5 is stable", "1 s has passed",
       ])
@@ -39,9 +40,9 @@ import Testing
     settings: String, commands: String, moment: String
   ) throws {
     var driver = try ScreenDriver(settings, commands)
-    try driver.ask("bpartition")
+    try driver.ask("bnetwork splits")
     let values = try driver.values(of: .when)
-    #expect(values.contains(moment) && values.count <= 12, "\(values)")
+    #expect(values.contains(moment) && values.count <= 15, "\(values)")
   }
 
   @Test func `it does not offer a moment that never comes`() throws {
@@ -81,9 +82,9 @@ import Testing
 
   @Test func `a line keeps its own explanation until the field is used`() throws {
     var driver = try ScreenDriver("")
-    try driver.ask("b")
-    try driver.select("two replicas crash")
-    #expect(driver.menu?.field == .item(.when) && !driver.shows("among the moments"))
+    try driver.ask("btwo replicas crash, one more than f")
+    #expect(
+      driver.menu?.fields.contains(.item(.when)) == true && !driver.shows("among the moments"))
     try driver.focus(on: .when)
     #expect(driver.shows("among the moments"))
   }
@@ -125,9 +126,9 @@ import Testing
   @Test func `the commands suit the role that the replica has at the moment`() throws {
     var driver = try ScreenDriver("", "crash R0")
     try driver.ask("b1")
-    try driver.select("conflicting messages")
+    try driver.select("equivocates")
     try driver.choose("R1 has sent the NEW-VIEW", in: .when)
-    #expect(driver.sentence == "the primary R1 sends conflicting messages")
+    #expect(driver.sentence == "the primary R1 proposes one request to R0 R2 and another to R3")
     #expect(driver.menu?.plan?.commands.contains(where: \.isWorkload) == true)
   }
 

@@ -111,10 +111,13 @@ import Testing
       "", "bfav\nO",
       ["bob's at seq 1 and alice's at seq 2"]
     ),
-    ("", "breach one\nO", ["is executed, but alice has 1 of the 2 matching replies needed"]),
+    (
+      "", "bclient can reach only one replica\nO",
+      ["is executed, but alice has 1 of the 2 matching replies needed"]
+    ),
     ("", "bold prim\nO", ["R0 catches up by 8.15 s"]),
     (
-      "", "bnew silent\nO",
+      "", "bthe new primary is silent\nO",
       ["the next primary R1 is silent"]
     ),
     ("", "bsuspect\nO", ["R1 joins in"]),
@@ -153,7 +156,7 @@ import Testing
     ("", "nO", ["chooses the order for all replicas"]),
     ("", "breplay\nO", ["without a second execution", "R2 ignores the repeated COMMIT"]),
     ("", "3dO", ["R0, R1 and R2 are a quorum"]),
-    ("", "bclient sends backup\nO", ["R3 forwards the request to R0"]),
+    ("", "bthe client sends its request to a backup\nO", ["R3 forwards the request to R0"]),
     ("", "bread\nO", ["answer the read directly"]), ("", "bbatch\nO", ["at seq 2 and"]),
     ("", "bjoins\nO", ["adopt the new membership"]),
     ("T=100ms", "O", ["request takes longer than the timeout"]),

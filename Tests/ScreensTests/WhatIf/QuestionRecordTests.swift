@@ -10,7 +10,10 @@ import Testing
 
 @Suite struct `The record of a question` {
   @Test(arguments: [
-    ("O␛bclient cannot\nO", ["alice sends B at 0.38 s and gets a result", "REQUESTs from alice"]),
+    (
+      "O␛bclient cannot reach prim\nO",
+      ["alice sends B at 0.38 s and gets a result", "REQUESTs from alice"]
+    ),
     ("O␛:cut alice>R0\nnO", ["alice sends B at 0.38 s and gets a result", "REQUESTs from alice"]),
     (":cut bob>R0\nO", ["bob had no request waiting", "REQUESTs from bob"]),
     ("cO␛0r1cO", ["bob sends B", "in view 2"]),
@@ -108,7 +111,9 @@ import Testing
     #expect(commands.own.summary == own && commands.setUp.summary == setUp)
   }
 
-  @Test(arguments: ["bfalls behind\n", "O␛bclient cannot\n", "2c3cO\n\n", "bbatch\n", "btwo cr\n"])
+  @Test(arguments: [
+    "bfalls behind\n", "O␛bclient cannot reach prim\n", "2c3cO\n\n", "bbatch\n", "btwo cr\n",
+  ])
   func `a reopened session gives the same outcome, and takes the same back`(keys: String) throws {
     var driver = try ScreenDriver("")
     try driver.ask(keys)
@@ -131,7 +136,7 @@ import Testing
 
   @Test func `a set-up in the past ignores breakpoints and the commands that lie ahead`() throws {
     var driver = try ScreenDriver("", "step", "crash R2", "break R1 pre-prepared 1", "goto 1")
-    try driver.ask("bcrash middle\n")
+    try driver.ask("bthe primary crashes in the middle of a request\n")
     #expect(
       driver.model.world.faultCount == 1 && driver.model.world.now > .start + .milliseconds(200))
   }

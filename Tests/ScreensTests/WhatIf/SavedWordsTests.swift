@@ -27,6 +27,15 @@ import Testing
     }
   }
 
+  @Test func `a setting with a typed value keeps its kind`() throws {
+    let context = try ScreenDriver("").model.questionContext
+    let catalogue = MenuCatalogue(.init(replica: ReplicaID(0)), in: context)
+    for item in Setting.allCases.map({ catalogue.item($0, "3") }) {
+      let parts = [QuestionPart(item.title, item.titleKind)]
+      #expect(QuestionPart.parts(reading: parts.text, in: Vocabulary()) == parts)
+    }
+  }
+
   @Test func `a long question is cut in the same way`() throws {
     var driver = try ScreenDriver("")
     for time in 101...120 { driver.command("delay R1>R2 \(time)ms") }

@@ -17,7 +17,9 @@ extension ScreenDriver {
   mutating func focus(on field: QuestionField) throws {
     let fields = try #require(menu?.fields)
     try #require(fields.contains(.item(field)), "\(text)")
-    repeat { press(.tab) } while menu?.field != .item(field)
+    // With one field, Tab would leave the menu for the prompt.
+    for _ in fields where fields.count > 1 && menu?.chosenField != .item(field) { press(.tab) }
+    try #require(menu?.field == .item(field), "\(text)")
   }
 
   /// Presses the right arrow in a field until it shows a value.

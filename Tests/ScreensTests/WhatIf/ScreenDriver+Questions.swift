@@ -59,13 +59,24 @@ extension ScreenDriver {
     return driver
   }
 
+  /// The menu's entries, with the general one for each verb and each kind of message.
+  var everyEntry: [MenuItem] {
+    let items = MenuCatalogue(.init(replica: ReplicaID(0)), in: model.questionContext).items
+    let general = model.world.messageKinds.flatMap { kind in
+      MessageFault.Verb.allCases.map { verb in
+        var fault = MessageFault(verb: verb, kind: kind)
+        fault.extent = fault.usualExtent(in: model.world)
+        return MenuItem.general(fault)
+      }
+    }
+    return general + items
+  }
+
   /// Asks the questions of the menu, and passes on each one's name and its outcome at 80x24.
   static func forEachOutcomeOfMenu(_ body: (String, inout ScreenDriver) throws -> Void) throws {
     let start = try withRuleDemos()
     var count = 0
-    for item in Sweep.sample(
-      MenuCatalogue(.init(replica: ReplicaID(0)), in: start.model.questionContext).items)
-    {
+    for item in Sweep.sample(start.everyEntry) {
       if case .action = item.effect { continue }
       let plan = item.plan(in: start.model.questionContext)
       guard plan.problem == nil else { continue }

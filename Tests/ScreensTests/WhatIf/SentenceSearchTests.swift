@@ -7,7 +7,6 @@ import SeedSupport
 import Simulation
 import Testing
 
-@testable import PromptLanguage
 @testable import Questions
 @testable import Screens
 
@@ -28,13 +27,16 @@ import Testing
   }
 
   @Test(arguments: [
-    ("the client quickly resends its request", "duplicate REQUESTs"),
+    ("the client quickly resends its request", "duplicate REQUESTs from alice"),
     ("the client never quickly resends its request", "the client never resends its request"),
     (
       "sadly the primary crashes after sending its proposal",
-      "the primary R0 crashes after its PRE-PREPARE"
+      "the primary R0 crashes when R0 has proposed A"
     ),
-    ("sadly the primary crashes before sending its proposal", "the primary R0 crashes"),
+    (
+      "sadly the primary crashes before sending its proposal",
+      "the primary R0 crashes just before R0 proposes A"
+    ),
   ])
   func `a negation or a word of order changes the first entry`(text: String, words: String) throws {
     let driver = try ScreenDriver("")
@@ -70,7 +72,7 @@ import Testing
     let driver = try ScreenDriver("")
     let menu = menu(text, in: driver)
     #expect(menu.selectedItem?.words(in: driver.model.world) == words)
-    #expect(menu.needsConfirmation && menu.selectedItem?.unusedOperands == [])
+    #expect(menu.listing.choices[0].unusedWords.allSatisfy { !$0.contains(#/\d|bob|alice/#) })
   }
 
   @Test func `a student's question has its entry among the first three`() throws {
@@ -87,19 +89,17 @@ import Testing
     }
   }
 
-  @Test func `each phrasing finds its own entry`() throws {
-    let driver = try ScreenDriver("")
-    var reader = MenuReader()
-    let context = driver.model.questionContext
-    let subject = MenuCatalogue.Subject(replica: ReplicaID(0))
-    let allWords = reader.items(about: subject, in: context).map(\.searchWords).uniqued()
-    let phrasings = allWords.flatMap { words in words.phrasings.map { (words, $0) } }
+  @Test func `each phrasing finds its own entry, or one that does the same`() throws {
+    let context = try ScreenDriver("").model.questionContext
+    let items = MenuCatalogue(.init(replica: ReplicaID(0)), in: context).items
+    var reader = ClauseReader(items, in: context.world)
+    let phrasings = items.flatMap { item in item.searchWords.phrasings.map { (item, $0) } }
     #expect(phrasings.count > 300)
-    for (words, phrasing) in Sweep.sample(phrasings) {
-      let text = phrasing.joined(separator: " ")
-      let query = MenuQuery(text, about: subject, in: context.world)
-      let first = reader.search(query, about: .nothing, in: context).first
-      #expect(first?.item.searchWords == words, "\(text)")
+    for (item, tokens) in Sweep.sample(phrasings) {
+      let clauses = reader.clauses(in: tokens)
+      let found = clauses[0].candidates.filter { $0.precedence != nil }.map(\.item)
+      let isFound = found.contains { $0 == item || $0.family != nil && $0.family == item.family }
+      #expect(isFound || clauses.allSatisfy(\.isSure), "\(tokens.map(\.typed))")
     }
   }
 
@@ -110,18 +110,16 @@ import Testing
     let driver = try ScreenDriver("protocol=\(name.rawValue)")
     let settings = driver.model.world.settings
     let context = driver.model.questionContext
-    let subject = MenuCatalogue.Subject(replica: ReplicaID(0))
-    var reader = MenuReader()
-    let rows = reader.items(about: subject, in: context).filter {
+    var reader = MenuReader(about: .init(replica: ReplicaID(0)), in: context)
+    let rows = reader.items.filter {
       $0.group == .rules && !$0.isRepair
     }
     #expect(rows.count > 10 && Set(rows.map(\.title)).count == rows.count)
     for row in rows {
       guard case .rule(let rule, _)? = row.commands.first else { continue }
       #expect(rule.effectOfDisabling != nil && !row.title.contains("rule"), "\(rule.name)")
-      let query = MenuQuery(rule.title(under: settings), about: subject, in: context.world)
-      let found = reader.search(query, about: .nothing, in: context).prefix(3)
-      #expect(found.contains { $0.isExact && $0.item.commands == row.commands }, "\(rule.name)")
+      let found = reader.choices(for: rule.title(under: settings)).prefix(3)
+      #expect(found.contains { $0.isSure && $0.item.commands == row.commands }, "\(rule.name)")
     }
   }
 

@@ -57,7 +57,7 @@ import Testing
   ])
   func `is refused when it is typed too`(text: String) throws {
     var driver = try ScreenDriver("", "crash R2; crash R3")
-    #expect(driver.plainAnswer("what-if " + text).contains("in a trial run of the set-up"))
+    #expect(driver.plainAnswer("what-if " + text).contains("in a trial run"))
     #expect(driver.model.world.faultCount == 2)
   }
 
@@ -75,8 +75,7 @@ import Testing
 
   @Test func `gives a warning if it is no moment`() throws {
     var driver = try ScreenDriver("", "crash R3")
-    try driver.ask("b2")
-    try driver.select("restarts from its disk")
+    try driver.ask("bR2 restarts from its disk")
     #expect(driver.plannedLines == "crash R2; restart R2")
     #expect(driver.shows("no request finishes in a trial run of the set-up"), "\(driver.text)")
   }

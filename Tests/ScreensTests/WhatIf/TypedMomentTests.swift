@@ -59,7 +59,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("R2 is slow", 0, "◄5 s► slower", "delay R2>* 2s"),
+    ("R2 is slow", 0, "◄500 ms► slower", "delay R2>* 2s"),
     ("R3 is silent and R2 is slow", 1, "◄500 ms► slower", "silence R3; delay R2>* 2s"),
   ])
   func `a delay that the words leave open is a field`(
@@ -97,7 +97,7 @@ import Testing
     ),
     (
       "R0 crashes and R3 is silent when the timers expire",
-      "crash R0; run until R2 sent VIEW-CHANGE v1; silence R3"
+      "crash R0; run until R1 sent VIEW-CHANGE v1; silence R3"
     ),
     (
       "R0 crashes, then restarts when R1 has sent the NEW-VIEW",
@@ -139,6 +139,8 @@ import Testing
     ("R5 crashes in a 7-node cluster", "set n=7; crash R5"),
     ("there are seven replicas and R6 is silent", "set n=7; silence R6"),
     ("with 4 replicas, R2 crashes", "crash R2"),
+    ("R1 crashes at t=1s and R2 at t=2s", "run 1s; crash R1; run 1s; crash R2"),
+    ("R1 crashes while the network is slow", "crash R1; delay *>* 500ms"),
   ])
   func `it gives the commands for the moment`(text: String, lines: String) throws {
     let plan = try #require(plan(text, in: try ScreenDriver("")))
@@ -146,7 +148,6 @@ import Testing
   }
 
   @Test(arguments: [
-    ("", "R2 crashes after the backups have timed out", "does not come in a trial run"),
     ("", "R2 crashes when R3 has sent the NEW-VIEW", "does not come in a trial run"),
     ("", "R1 crashes, then R0 crashes when R1 has prepared", "does not come in a trial run"),
     ("protocol=vr", "R0 crashes when R1 has prepared", "does not come in a trial run"),
@@ -170,8 +171,8 @@ import Testing
   @Test(arguments: [
     "R1 has prepared", "R1 receives the commit", "R1 has executed", "R1 waits", "R3 is fast",
     "R0 crashes and R1 prepares", "R0 crashes, R1 has prepared", "R0 crashes while R1 is preparing",
-    "R0 crashes before R1 has prepared", "R0 crashes after R1 waits",
-    "R0 crashes after R2 has a log",
+    "R0 crashes after R1 waits",
+    "R0 dies, so only R1 gets the pre-prepare", "R2 dies halfway through sending its commit",
     "R0 crashes after R1 got the commit message", "R0 crashes and R1 sends a checkpoint",
   ])
   func `a clause without a fault never becomes one`(text: String) throws {

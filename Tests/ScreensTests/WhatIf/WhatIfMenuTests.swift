@@ -17,16 +17,17 @@ import Testing
     ("blose commits to all but r3", "cut COMMIT *>R0 v0; cut COMMIT *>R1 v0; cut COMMIT *>R2 v0"),
     ("blose replies to bob always", "cut REPLY *>bob"), ("blose req", "drop each REQUEST *>*"),
     ("jb", "drop each REQUEST alice>R0"), ("bfalse result", "misbehave R0 lie-to-clients"),
-    ("bWhat if there are seven nodes?", "set n=7"), ("bsingle reply", "rule reply-quorum off"),
+    ("bWhat if there are seven nodes?", "set n=7"),
+    ("baccepts single reply", "rule reply-quorum off"),
     ("bf+1 quorum", "rule quorum off; equivocate R0 votes; request bob append x 2"),
     ("cblose new", "cut NEW-VIEW *>* v1"), ("b3 rep", "rule cluster-size off"), ("b10", "set n=10"),
     ("b16", "set n=16"),
-    ("b20%", "lose *>* 20%"), ("blose commit 5%", "lose COMMIT *>* 5%"),
+    ("blose 20%", "lose *>* 20%"), ("blose commit 5%", "lose COMMIT *>* 5%"),
     ("bdelay commit 2s", "delay COMMIT *>* 2s"),
-    ("bnever pre3", "cut PRE-PREPARE *>R3"), ("br2 misses commit", "cut COMMIT *>R2"),
+    ("blose pre-p to r3", "cut PRE-PREPARE *>R3"), ("br2 misses commit", "cut COMMIT *>R2"),
     ("blose pre-p from r1", "cut PRE-PREPARE R1>*"),
     ("bduplicate reply 50%", "duplicate REPLY *>* 50%"), ("btwo cr", "crash R2; crash R3"),
-    ("btoo short", "set T=100ms"), ("bran 20", "lose *>* 20%"), ("blose prep", "cut PREPARE *>*"),
+    ("btoo short", "set T=100ms"), ("bran 20%", "lose *>* 20%"), ("blose prep", "cut PREPARE *>*"),
     ("btimeout 5s", "set T=5s; crash R0"), ("binterval 2", "set K=2; request alice append x 2"),
     ("bprimary deceives backup", "equivocate R0 alice/1>R1,R2 bob/1>R3; request bob append x 2"),
     ("cbreboo", "restart R0"),
@@ -64,17 +65,31 @@ import Testing
     #expect(driver.shows("nearest entries"))
   }
 
-  @Test func `it starts with about two dozen entries, and groups that open`() throws {
+  @Test func `it starts with seven entries and groups that open, which all fit the screen`() throws
+  {
     var driver = try ScreenDriver("")
-    driver.press(.character("b"), .end)
+    try driver.ask("b")
     let closed = try #require(driver.menu?.items)
-    #expect(closed.count == 32 && closed.count { $0.prominence == .featured } == 26)
-    driver.press(.enter, .pageDown)
+    #expect(closed.count == 7 + MenuItem.Group.allCases.count)
+    driver.expectPhrases(["the cluster has [7] replicas"] + MenuItem.Group.allCases.map(\.rawValue))
+    driver.press(.end, .left, .enter, .pageDown)
     driver.expectPhrases(["the timeout does not double"])
-    driver.press(.pageUp, .left)
+    driver.press(.pageUp, .enter)
     #expect(driver.menu?.items == closed)
     for _ in 1...2 { try driver.click(on: "+ Clients") }
     driver.expectPhrases(["- Clients", "client [bob] sends nothing"])
+  }
+
+  @Test func `rows that differ only in a value are one row with a field`() throws {
+    var driver = try ScreenDriver("")
+    let rows = WhatIfWindow(about: driver.model.selection, in: driver.model, opening: [.settings])
+      .items
+    #expect(rows.count { $0.name == "seed" } == 1 && rows.count { $0.isSetting } < 35)
+    try driver.ask("b")
+    try driver.select("the cluster has")
+    #expect(try driver.values(of: .field(.setting)) == ["7", "10", "13", "16", "5", "6"])
+    try driver.ask("12")
+    #expect(driver.plannedLines == "set n=12")
   }
 
   @Test(arguments: ["checkpoint", "reply", "vouch"])
@@ -91,7 +106,7 @@ import Testing
 
   @Test func `a digit changes the replica and keeps the line`() throws {
     var driver = try ScreenDriver("")
-    driver.press(.character("b"), .down, .down, .down, .character("2"), .enter)
+    driver.press(.character("b"), .down, .down, .down, .down, .down, .character("2"), .enter)
     #expect(driver.commands == ["silence R2"])
   }
 

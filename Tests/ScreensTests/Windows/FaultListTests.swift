@@ -49,7 +49,7 @@ import Testing
     #expect(driver.commands == ["crash R2", "delay R1>* 20ms", "restart R2"])
   }
 
-  @Test(arguments: ["l l down ^x", "l l l down ^x", "l 1 b p r e enter"])
+  @Test(arguments: ["l l down ^x", "l l l down ^x", "l 1 b l o space p r e - p enter"])
   func `a fault that consists of several commands is undone as a whole`(
     _ keys: String
   ) throws {

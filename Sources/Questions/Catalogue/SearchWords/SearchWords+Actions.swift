@@ -1,5 +1,3 @@
-internal import PromptLanguage
-
 /// The words for the entries that do what a key does.
 extension SearchWords {
   static let traffic: SearchWords = SearchWords(
@@ -7,19 +5,13 @@ extension SearchWords {
     phrasings: """
       show the normal case with nothing going wrong
       the clients keep sending requests
-      """,
-    related: """
-      nothing goes wrong at all
-      show a request going through from start to finish
       """)
 
   static let undo: SearchWords = SearchWords(keywords: "revert")
 
   static let retract: SearchWords = SearchWords(keywords: "undo, take back")
 
-  static let startOver: SearchWords = SearchWords(
-    names: "start",
-    keywords: "new-session, reset, fresh, again")
+  static let startOver: SearchWords = SearchWords(keywords: "new-session, reset, fresh, again")
 
   static let repairAll: SearchWords = SearchWords(keywords: "fix all")
 }

@@ -99,7 +99,7 @@ struct RulesTab: TabDefinition {
           : "\(tag.isEmpty ? "" : tag + ", ")\(item.words(in: scene.world)): "
             + plan.lines.joined(separator: "; ")
       }
-      return lines.isEmpty ? [menu.listing.problem ?? "no available fault matches"] : lines
+      return lines.isEmpty ? [menu.selectedItem?.refusal ?? "no available fault matches"] : lines
     },
     query(
       "invariants", needs: [.violations],

@@ -9,7 +9,7 @@ package struct TermWeights: Sendable {
   package static let proseWeight: Double = 0.4
 
   /// For each term, the total weight of the texts that have it.
-  private(set) var sums: [String: Double] = [:]
+  private var sums: [String: Double] = [:]
 
   package init() {}
 
@@ -21,7 +21,12 @@ package struct TermWeights: Sendable {
   /// How much the document is about each term, from 0 to 1.
   package var relevances: [String: Double] { sums.mapValues(Self.relevance(ofSum:)) }
 
-  static func relevance(ofSum sum: Double) -> Double { sum / (sum + 3) }
+  /// Returns how much the document is about a term, if it has the texts of `other` too.
+  package func relevance(of term: String, with other: TermWeights) -> Double {
+    Self.relevance(ofSum: sums[term, default: 0] + other.sums[term, default: 0])
+  }
+
+  private static func relevance(ofSum sum: Double) -> Double { sum / (sum + 3) }
 
   /// Returns the points that a term earns for one document; `total` is its relevance to all of them.
   package static func points(

@@ -1,9 +1,9 @@
-package import PBFT
-package import Simulation
+internal import PBFT
+internal import Simulation
 
 /// A point in a run at which a fault begins, such as "R1 has prepared A".
-package struct FaultMoment: Hashable, Sendable {
-  package enum Replicas: Hashable, Sendable {
+struct FaultMoment: Hashable, Sendable {
+  enum Replicas: Hashable, Sendable {
     case one(ReplicaID)
     /// This replica and no other, which has to be arranged.
     case only(ReplicaID)
@@ -13,7 +13,7 @@ package struct FaultMoment: Hashable, Sendable {
     case all
   }
 
-  package enum Event: Hashable, Sendable {
+  enum Event: Hashable, Sendable {
     case reached(Milestone, by: Replicas)
     /// The sender is nil if any replica counts.
     case sent(Message.Kind, by: ReplicaID?)
@@ -28,7 +28,7 @@ package struct FaultMoment: Hashable, Sendable {
   }
 
   /// What an event is about.
-  package enum Topic: Hashable, Sendable {
+  enum Topic: Hashable, Sendable {
     case sequence(SequenceNumber)
     /// The request with this letter, where 0 is A.
     case letter(Int)
@@ -39,17 +39,34 @@ package struct FaultMoment: Hashable, Sendable {
     case request(RequestName)
   }
 
-  package var event: Event
+  var event: Event
   /// Nil for the followed request, or the next view or checkpoint.
-  package var topic: Topic?
+  var topic: Topic?
+  /// Whether the fault begins just before the event, and not just after it.
+  var isBefore: Bool
+  /// Whether the primary is replaced first, if the moment needs a view change and none would come.
+  var maySupposeViewChange: Bool = false
 
-  package init(_ event: Event, about topic: Topic? = nil) {
+  init(_ event: Event, about topic: Topic? = nil, isBefore: Bool = false) {
     self.event = event
     self.topic = topic
+    self.isBefore = isBefore
+  }
+
+  func with(_ event: Event) -> FaultMoment {
+    var moment = self
+    moment.event = event
+    return moment
+  }
+
+  func with(topic: Topic?) -> FaultMoment {
+    var moment = self
+    moment.topic = topic
+    return moment
   }
 
   /// The replica that the moment names.
-  package var replica: ReplicaID? {
+  var replica: ReplicaID? {
     switch event {
     case .reached(_, let replicas), .enteredView(let replicas), .stableCheckpoint(let replicas):
       replicas.named
@@ -59,13 +76,15 @@ package struct FaultMoment: Hashable, Sendable {
   }
 
   /// The time to wait, if the moment is no event of the protocol.
-  package var delay: Duration? { if case .timePassed(let time) = event { time } else { nil } }
+  var delay: Duration? { if case .timePassed(let time) = event { time } else { nil } }
 
-  package var isArranged: Bool { if case .reached(_, .only) = event { true } else { false } }
+  var isArranged: Bool { if case .reached(_, .only) = event { true } else { false } }
 }
 
 extension FaultMoment.Replicas {
-  package var named: ReplicaID? {
+  var isOnly: Bool { if case .only = self { true } else { false } }
+
+  var named: ReplicaID? {
     switch self {
     case .one(let id), .only(let id): id
     case .any, .all: nil
