@@ -16,7 +16,9 @@ extension Model {
     try apply(input)
   }
 
-  private mutating func apply(_ input: UserCommand) throws(InputRefusal) {
+  private mutating func apply(_ given: UserCommand) throws(InputRefusal) {
+    let isTypedAlone = given.isTyped && given.commands.count == 1
+    let input = isTypedAlone ? .typed(given.commands.map(world.withExplicitGroups)) : given
     let started = StartedCommand(
       input: input, start: WorkStart(history), summary: summary(of: input),
       warning: warning(before: input), remark: remark(before: input))
