@@ -166,6 +166,22 @@ extension Model {
       OfferedAction(
         action: .restart, title: "Heal", hint: "heal", commands: [.heal(links)],
         isSharedRepair: true),
+    ] + actionsInOneDirection(from: endpoints.first, to: endpoints.second)
+      + actionsInOneDirection(from: endpoints.second, to: endpoints.first)
+  }
+
+  private func actionsInOneDirection(from sender: Principal, to recipient: Principal)
+    -> [OfferedAction]
+  {
+    let link = LinkPattern(from: sender, to: recipient)
+    let direction = "only from \(sender) to \(recipient)"
+    return [
+      OfferedAction(
+        action: .delay, title: "Delay \(direction)",
+        commands: [.delay(link, by: .milliseconds(500))],
+        hasKey: false),
+      OfferedAction(
+        action: .drop, title: "Cut \(direction)", commands: [.cut(link)], hasKey: false),
     ]
   }
 

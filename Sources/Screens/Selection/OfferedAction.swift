@@ -19,6 +19,9 @@ struct OfferedAction: Hashable, Sendable {
   /// Whether several keys may give this repair, as `c` and `r` both restart a crashed replica.
   var isSharedRepair: Bool = false
 
+  /// False if the action's key gives other commands, so that only the actions menu offers these.
+  var hasKey: Bool = true
+
   /// Returns whether the actions menu needs only one line for this action and another.
   func sharesMenuLine(with other: OfferedAction) -> Bool {
     commands == other.commands && (action == other.action || isSharedRepair && other.isSharedRepair)

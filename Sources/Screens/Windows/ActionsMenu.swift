@@ -77,9 +77,10 @@ struct ActionsMenu: ListWindow {
 
   func chooseSelectedItem(_ context: inout ActionContext) {
     let menuActions: [OfferedAction] = availableActions(in: context.world)
-    if menuActions.indices.contains(selectedItemIndex) {
-      context.request(.closeWindow, .action(menuActions[selectedItemIndex].action))
-    }
+    guard menuActions.indices.contains(selectedItemIndex) else { return }
+    let offer: OfferedAction = menuActions[selectedItemIndex]
+    guard offer.hasKey else { return context.request(.applyAndClose(offer.commands)) }
+    context.request(.closeWindow, .action(offer.action))
   }
 
   func listContent(in scene: Scene) -> ListContent {
@@ -87,7 +88,7 @@ struct ActionsMenu: ListWindow {
     let shortcutLabels: [String] = menuActions.enumerated().map { index, offer in
       // The first action is selected when the menu opens, so show Enter as its shortcut if it has
       // none of its own.
-      scene.keys.binding(offer.action)?.keys.isEmpty == false
+      offer.hasKey && scene.keys.binding(offer.action)?.keys.isEmpty == false
         ? scene.keyLabel(offer.action) : index == 0 ? scene.keyLabel(.actionsMenu) : ""
     }
     let width: Int = (shortcutLabels.map(\.columns).max() ?? 0) + 2
