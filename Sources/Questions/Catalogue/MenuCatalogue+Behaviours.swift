@@ -17,7 +17,8 @@ extension MenuCatalogue {
       return action
     }
     let target = QuestionSentence(
-      text(of: fault.target, for: fault.kind), for: .target(fault.target))
+      text(of: fault.target, for: fault.kind),
+      for: .target(fault.target, isForClients: fault.kind == .lieToClients))
     return switch fault.kind {
     case .withhold: "\(action) from \(target)"
     case .lieToClients: "lies to \(target)"

@@ -20,7 +20,8 @@ extension FieldValue {
   /// Nil if the field takes no digits.
   var digitMeaning: DigitMeaning? {
     switch self {
-    case .replica, .backup, .peer, .target, .groups, .audience, .parameter(.replica, _): .replica
+    case .target(_, let isForClients): isForClients ? nil : .replica
+    case .replica, .backup, .peer, .groups, .audience, .parameter(.replica, _): .replica
     case .time, .parameter(.time, _): .time
     case .parameter(.count, _), .parameter(.view, _): .number
     case .client, .parameter, .direction: nil
@@ -80,9 +81,11 @@ extension FieldValue {
       return Self.choices(like: parameter, of: kind, others: others, in: world).map {
         .parameter($0, of: kind)
       }
-    case .target:
-      let nodes = others.map(Principal.replica) + clients.map(Principal.client)
-      return [.target(.everything)] + nodes.map { .target(FaultTarget(to: [$0])) }
+    case .target(_, let isForClients):
+      let nodes =
+        (isForClients ? [] : others.map(Principal.replica)) + clients.map(Principal.client)
+      let targets = [.everything] + nodes.map { FaultTarget(to: [$0]) }
+      return targets.map { .target($0, isForClients: isForClients) }
     case .groups: return world.splitsInHalf.map(FieldValue.groups)
     case .audience(let index, _):
       let backups = world.members.replicas.filter { $0 != faulty }

@@ -49,7 +49,7 @@ enum FieldValue: Hashable, Sendable {
   /// The parameter of a Byzantine behaviour.
   case parameter(FaultSpecification.Parameter, of: FaultKind)
   /// The messages to which a Byzantine behaviour is limited.
-  case target(FaultTarget)
+  case target(FaultTarget, isForClients: Bool = false)
   /// The sides of a partition.
   case groups([[Principal]])
   /// One of the two groups to which an equivocating replica tells different things.
@@ -99,7 +99,7 @@ extension MenuCatalogue.Subject {
     case .client(let id): client = id
     case .time(let time): self.time = time
     case .parameter(let parameter, let kind): parameters[kind] = parameter
-    case .target(let target): self.target = target
+    case .target(let target, _): self.target = target
     case .groups(let groups): self.groups = groups
     case .audience(_, let groups): audiences = groups
     case .direction(let direction): self.direction = direction

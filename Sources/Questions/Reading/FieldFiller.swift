@@ -88,7 +88,7 @@ struct FieldFiller {
         set(clients.map(FieldValue.client))
       case .peer: set(takeOtherReplica(unless: .from).map(FieldValue.peer))
       case .parameter(let parameter, let kind): fill(parameter, of: kind)
-      case .target: fillTarget(isForClients: item.misbehaviour == .lieToClients)
+      case .target(_, let isForClients): fillTarget(isForClients: isForClients)
       case .groups: fillSides()
       case .time, .audience, .direction, .setting, .messages: break
       }

@@ -20,6 +20,12 @@ import Testing
     #expect(driver.commands == ["delay R1<>R2 2s", "delay R1<>R2 1s"])
   }
 
+  @Test func `a lie to clients has no replica among its recipients`() throws {
+    var driver = try ScreenDriver("")
+    try driver.ask("bfalse result")
+    #expect(try driver.values(of: .field(.target)) == ["clients", "alice", "bob"])
+  }
+
   @Test(arguments: [
     ("2", "2s"), ("2s", "2s"), ("0.5", "500ms"), ("300", "300ms"), ("20 s", "20s"), ("5ms", "5ms"),
     ("1.25", "1.25s"),

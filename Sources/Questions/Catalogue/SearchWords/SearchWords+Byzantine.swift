@@ -138,7 +138,9 @@ extension SearchWords {
         """),
     .inventCheckpoint: SearchWords(
       phrasings: "a replica claims a stable checkpoint that does not exist"),
-    .wrongCheckpoints: SearchWords(keywords: "lies"),
+    .wrongCheckpoints: SearchWords(
+      keywords: "lies",
+      phrasings: "a replica sends a fake checkpoint"),
     .bogusState: SearchWords(
       keywords: "lies",
       phrasings: "a replica lies during state transfer"),

@@ -57,7 +57,8 @@ extension SearchWords {
 
   static let silentNewPrimary: SearchWords = SearchWords(
     keywords: "next, faulty, byzantine, too, also, never",
-    phrasings: "the new primary never sends the new-view")
+    phrasings: "the new primary never sends the new-view",
+    related: "the new primary is also faulty after the view change")
 
   static let falseSuspicion: SearchWords = SearchWords(
     keywords: "time out, wrongly, honest, backups, followers",
