@@ -21,9 +21,7 @@ import Testing
     let median = lengths.sorted()[lengths.count / 2]
     if Sweep.isExtended {
       print("\(lengths.count) captions, median \(median), \(fittingCount) fit")
-      // The median of a small sample says little about that of all entries.
-      #expect(median <= 35, "\(lengths.sorted())")
     }
-    #expect(fittingCount * 100 >= lengths.count * 95, "\(lengths.sorted())")
+    #expect(median <= 35 && fittingCount * 100 >= lengths.count * 95, "\(lengths.sorted())")
   }
 }

@@ -61,7 +61,7 @@ extension ScreenDriver {
 
   /// The menu's entries, with the general one for each verb and each kind of message.
   var everyEntry: [MenuItem] {
-    let items = MenuCatalogue(.init(replica: ReplicaID(0)), in: model.questionContext).items
+    var items = MenuCatalogue(.init(replica: ReplicaID(0)), in: model.questionContext).items
     let general = model.world.messageKinds.flatMap { kind in
       MessageFault.Verb.allCases.map { verb in
         var fault = MessageFault(verb: verb, kind: kind)
@@ -69,7 +69,8 @@ extension ScreenDriver {
         return MenuItem.general(fault)
       }
     }
-    return general + items
+    items.insert(contentsOf: general, at: items.firstIndex(where: \.isAboutMessages) ?? 0)
+    return items
   }
 
   /// Asks the questions of the menu, and passes on each one's name and its outcome at 80x24.
