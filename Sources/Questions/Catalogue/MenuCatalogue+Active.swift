@@ -87,7 +87,7 @@ extension MenuCatalogue.Subject {
     let replicas = ends.compactMap(\.replicaID)
     if let first = replicas.first { set(.replica(first)) }
     if replicas.count == 2 { peer = replicas[1] }
-    if fault.linkPattern?.bothWays == false { direction = .from }
+    if let links = fault.linkPattern, !links.bothWays { direction = .from }
     for case .client(let id) in ends { client = id }
   }
 }

@@ -14,11 +14,13 @@ extension MenuCatalogue {
   var deceivingOneItem: MenuItem {
     equivocationItem(
       "equivocate to one", "deceives one \(terms.backup)",
-      deceiving: subject.peer ?? world.members.replicas.last { $0 != id }, words: .deceiveOne)
+      deceiving: subject.peer ?? world.members.replicas.last { $0 != id }, namesGroups: true,
+      words: .deceiveOne)
   }
 
   private func equivocationItem(
-    _ tag: String, _ predicate: String, deceiving deceived: ReplicaID?, words: SearchWords
+    _ tag: String, _ predicate: String, deceiving deceived: ReplicaID?, namesGroups: Bool = false,
+    words: SearchWords
   ) -> MenuItem {
     let usual = EquivocationPlan(for: id, in: world, countsCommands: countsCommands, "")
     let typed = subject.audiences.flatMap { $0.joined().contains(id) ? nil : $0 }
@@ -28,7 +30,7 @@ extension MenuCatalogue {
     let isUsual =
       chosen == usual.audiences
       || !world.isLeading(id) && deceived == usual.audiences?[1].first && typed == nil
-    if let chosen, !isUsual || words === SearchWords.deceiveOne {
+    if let chosen, !isUsual || namesGroups {
       plan.choose(chosen, for: id, in: world, countsCommands: countsCommands)
     }
     let explanation =

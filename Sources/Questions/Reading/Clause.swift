@@ -127,7 +127,7 @@ struct Clause: Hashable, Sendable {
     if start > 0, fault[start - 1].word == "just" { start -= 1 }
     guard start == 0 else {
       moment = remove(start...)
-      if fault.last?.isConjunction == true { fault.removeLast() }
+      if let last = fault.last, last.isConjunction { fault.removeLast() }
       return
     }
     // In "after R1 commits the primary crashes", the second subject ends the moment.

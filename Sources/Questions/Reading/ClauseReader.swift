@@ -14,8 +14,8 @@ struct ClauseReader: Sendable {
     var isSure: Bool { candidates.first?.isSure ?? false }
 
     var hasSubject: Bool {
-      tokens.first?.means("network") == true
-        || tokens.contains { !$0.isPronoun && [.plain, .owner].contains($0.phrase?.role) }
+      if let first = tokens.first, first.means("network") { return true }
+      return tokens.contains { !$0.isPronoun && [.plain, .owner].contains($0.phrase?.role) }
     }
 
     /// How badly the best entry fits.
@@ -84,9 +84,9 @@ struct ClauseReader: Sendable {
       return false
     }
     // In "sends conflicting VIEW-CHANGEs, deceiving R1", the participle begins no second fault.
-    let next = tokens.dropFirst(index + 1).first
     if token.joinsClauses {
-      return next != nil && !(token.word == "," && next?.word.hasSuffix("ing") == true)
+      guard let next = tokens.dropFirst(index + 1).first else { return false }
+      return !(token.word == "," && next.word.hasSuffix("ing"))
     }
     let isSize = token.word.hasPrefix("n=") || token.typed.hasSuffix("cluster")
     return token.leadIn.contains("with") || token.leadIn.contains("in") && isSize
@@ -100,20 +100,16 @@ struct ClauseReader: Sendable {
     for (start, end) in zip([0] + boundaries, boundaries + [tokens.count]) {
       let joiner = start > 0 && tokens[start].joinsClauses ? tokens[start] : nil
       var own = Array(tokens[start..<end].dropFirst(joiner == nil ? 0 : 1))
-      let isLater =
-        joiner?.value == .conjunction(isSequence: true) || own.first?.means("later") == true
+      let saysLater = own.first?.means("later") ?? false
+      if saysLater { own.removeFirst() }
+      let isLater = saysLater || joiner?.value == .conjunction(isSequence: true)
       // These words only say how the clause relates to the others.
       own.removeAll { $0.word == "simultaneously" || start > 0 && $0.means("also") }
-      if isLater, own.first?.means("later") == true { own.removeFirst() }
-      if own.dropFirst().allSatisfy({ $0.time != nil }), own.first?.phrase?.nodes.isEmpty == false,
-        own[0].phrase?.isCount == false
-      {
-        // "Crash R0, then R1" leaves out the second verb.
-        guard joiner?.isConjunction ?? false, var earlier = clauses.last?.tokens,
-          let subject = earlier.firstIndex(where: { $0.phrase?.role == own[0].phrase?.role })
+      if Self.lacksVerb(own) {
+        guard let joiner, joiner.isConjunction, let earlier = clauses.last?.tokens,
+          let whole = Self.repeating(earlier, for: own)
         else { return nil }
-        earlier[subject] = own[0]
-        own = earlier.filter { own.count == 1 || $0.time == nil } + own.dropFirst()
+        own = whole
       }
       // The rows of one question can only be faults, in one cluster.
       let found = candidates(for: own, isPart: true).filter {
@@ -136,6 +132,27 @@ struct ClauseReader: Sendable {
       }
     }
     return clauses
+  }
+
+  /// Returns whether a clause has only nodes and times, as the second of "crash R0, then R1" has.
+  private static func lacksVerb(_ tokens: [QuestionToken]) -> Bool {
+    guard let phrase = tokens.first?.phrase, !phrase.nodes.isEmpty else { return false }
+    return !phrase.isCount && tokens.dropFirst().allSatisfy { $0.time != nil }
+  }
+
+  /// Returns the earlier clause with the nodes and the times of one that lacks its verb.
+  private static func repeating(_ earlier: [QuestionToken], for own: [QuestionToken])
+    -> [QuestionToken]?
+  {
+    guard let subject = earlier.firstIndex(where: { $0.phrase?.role == own[0].phrase?.role })
+    else { return nil }
+    var whole = earlier
+    whole[subject] = own[0]
+    let times = own.dropFirst()
+    // A time replaces only one for the same field: "by" is for a delay, and "for" for a period.
+    func field(_ time: QuestionToken) -> Int? { ["by", "for"].firstIndex(of: time.preposition) }
+    whole.removeAll { $0.time != nil && times.map(field).contains(field($0)) }
+    return whole + times
   }
 
   /// Words such as "after" may belong to the entry's own wording, or else fill its fields.
@@ -185,7 +202,7 @@ extension QuestionToken {
   /// Whether a field of some entry takes this word, which that entry then need not have.
   var mayFillField: Bool {
     let isStartOfKind = Message.Kind.allCases.contains { $0.rawValue.lowercased().hasPrefix(typed) }
-    return isStartOfKind && word.count >= 3 || ["|", "vs", "versus"].contains(word)
+    return isStartOfKind && typed.count >= 3 || ["|", "vs", "versus"].contains(word)
       || terms.count == 1 && Terms.fieldWords.contains(terms[0])
   }
 }

@@ -224,7 +224,7 @@ struct FieldFiller {
       let named = token.messageNames.map(world.kinds(named:))
       guard named.isEmpty else { return named.contains([]) ? nil : named.flatMap(\.self) }
       let isWholeWord = ["new", "view", "check", "start", "get"].contains(token.word)
-      guard token.value == nil, token.word.count >= 3, !isWholeWord || token == last else {
+      guard token.value == nil, token.typed.count >= 3, !isWholeWord || token == last else {
         return nil
       }
       let start = token.typed.lowercased()

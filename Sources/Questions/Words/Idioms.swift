@@ -46,6 +46,7 @@ enum Idioms {
     "arrive": "show up, shows up",
     "invents": "makes up, make up, made up",
     "random": "at random, randomly",
+    "random lost": "start getting lost, starts getting lost",
     "0.5 s": "half a second",
     "33 %": "a third of, one third of",
     "25 %": "a quarter of",

@@ -140,6 +140,8 @@ import Testing
     ("there are seven replicas and R6 is silent", "set n=7; silence R6"),
     ("with 4 replicas, R2 crashes", "crash R2"),
     ("R1 crashes at t=1s and R2 at t=2s", "run 1s; crash R1; run 1s; crash R2"),
+    ("R1 is slow by 2s and R2 at 3s", "delay R1>* 2s; run 3s; delay R2>* 2s"),
+    ("messages start getting lost after 1 s", "run 1s; lose *>* 33%; request alice append x 2"),
     ("R1 crashes while the network is slow", "crash R1; delay *>* 500ms"),
   ])
   func `it gives the commands for the moment`(text: String, lines: String) throws {
