@@ -25,14 +25,17 @@ struct TimelineRowDrawing: ClickableDrawing {
     let words: String? = scene.words(forBranch: history.branch, isBrief: true)
     let name: String = words ?? (showsNames ? history.branches[history.branch].name : "")
     // To leave room for the bar, truncate a long branch name, and write `s` instead of `seed`
-    // before a long seed.
+    // before a long seed. Half a phrase could mislead, so a long one is left out.
     let isPhrase = name != history.branches[history.branch].name
     let nameWidth = isPhrase ? min(40, region.columns / 3) : max(min(18, region.columns / 6), 6)
-    let shortName = name.truncated(toColumns: nameWidth, ellipsis: text(glyphs.ellipsis))
+    let shortName =
+      isPhrase
+      ? firstFitting(nameWidth, [name, ""])
+      : name.truncated(toColumns: nameWidth, ellipsis: text(glyphs.ellipsis))
     let stepPrefix = region.columns >= 76 ? "step " : ""
     let seed = "\(world.configuration.seed)"
     let left = [
-      Span(name.isEmpty ? " " : " \(shortName)\(isPhrase ? "," : "") ", Style(.label, .bold))
+      Span(shortName.isEmpty ? " " : " \(shortName)\(isPhrase ? "," : "") ", Style(.label, .bold))
         .highlighted(
           if: scene.highlights.includes(.cluster(.branches))), Span(stepPrefix, .label),
       Span(stepCounter, Style(.plain, .bold)),
