@@ -30,7 +30,9 @@ extension Model {
       let lastIndex = totalReplicaCount - 1
       throw InputRefusal("there is no R\(replicaIndex); the replicas are R0 to R\(lastIndex)")
     }
-    let wasAlreadySelected: Bool = selection == .replica(ReplicaID(replicaIndex))
+    let wasAlreadySelected: Bool =
+      selection == .replica(ReplicaID(replicaIndex))
+      && (tab != .quorums || tabs[QuorumsTab.self].replicaOfPredicates(in: self) == replica)
     let showedFacts: Bool = cursor.showsReplicaFacts
     inspectReplica(ReplicaID(replicaIndex))
     if wasAlreadySelected, showedFacts == cursor.showsReplicaFacts {

@@ -21,8 +21,8 @@ extension QuorumsDrawing {
   /// Formats a vote to fit in `width` columns.
   ///
   /// As space allows, the cell shows a status symbol, the letter (A, B, …) that labels the request,
-  /// and a remark.
-  func voteCell(_ voteStatus: VoteStatus, _ digests: [Digest], width: Int) -> Span {
+  /// and a remark. A vote from another view than the column's `view` names its own.
+  func voteCell(_ voteStatus: VoteStatus, _ digests: [Digest], in view: View, width: Int) -> Span {
     let mark = text(glyph(voteStatus))
     switch voteStatus.state {
     case .discarded, .unexpected: return Span("")
@@ -30,7 +30,11 @@ extension QuorumsDrawing {
     default: break
     }
     let requestLabel = voteStatus.digest.map(scene.requestLabel) ?? ""
-    let markAndLabel = requestLabel.isEmpty ? mark : "\(mark) \(requestLabel)"
+    let isFromOtherView = voteStatus.view.map { $0 != view } ?? false
+    let viewLabel =
+      isFromOtherView && voteStatus.state != .later ? voteStatus.view?.description : nil
+    let markAndLabel = [mark, requestLabel, viewLabel ?? ""].filter { !$0.isEmpty }.joined(
+      separator: " ")
     let reasons: [String] = rejectionReasons(voteStatus)
     // When space is short, keep the rejection reason and omit the letter that identifies the
     // request.
@@ -211,9 +215,10 @@ extension QuorumsDrawing {
         }
       let copy: MessageCopy = MessageCopy(
         id: vote.messageID, kind: vote.kind, from: .replica(sender), to: .replica(column.replica))
-      return voteCell(vote, digests(of: vote.kind, table), width: width).highlighted(
-        if: kind == .prePrepare && isHighlighted(kind)
-          || wasSent && scene.highlights.includes(copy, column.view, table.sequence))
+      return voteCell(vote, digests(of: vote.kind, table), in: column.view, width: width)
+        .highlighted(
+          if: kind == .prePrepare && isHighlighted(kind)
+            || wasSent && scene.highlights.includes(copy, column.view, table.sequence))
     }
   }
 }

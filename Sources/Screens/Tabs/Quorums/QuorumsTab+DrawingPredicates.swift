@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// States the paper's three predicates for the shown sequence number and the selected replica.
+/// States the paper's three predicates for the shown sequence number and one replica.
 extension QuorumsDrawing {
   /// The rows of the predicates with their arguments, and of those with their definitions too.
   private static let compactRowCount: Int = 2
@@ -33,7 +33,7 @@ extension QuorumsDrawing {
   func drawPredicates(_ buffer: inout CellBuffer, _ region: Region) {
     guard region.rows > 0 else { return }
     let area = region.inset(left: Scene.labelColumnWidth + 1, right: 1)
-    let words = predicateFormatter(at: scene.replica)
+    let words = predicateFormatter(at: tab.replicaOfPredicates(in: scene))
     buffer.put("paper", at: region.origin.moved(right: 1), style: Style(.label, .bold))
     let lines =
       switch region.rows {

@@ -30,7 +30,7 @@ extension QuorumsTab {
     let cost: Span = Span("Cost: " + firstFitting(100, drawing.messageCountTexts(content)))
     let predicates: [[Span]] =
       drawing.showsPredicates(content)
-      ? [[Span(drawing.predicateSentence(at: scene.replica).sentenceCased)]] : []
+      ? [[Span(drawing.predicateSentence(at: replicaOfPredicates(in: scene)).sentenceCased)]] : []
     return TabSummary(
       titleLines: drawing.plainModeTitle(content).map { [Span($0, .plain.bold)] },
       grids: [TabSummary.Grid(heading: ["from"] + names, rows: rows)],

@@ -11,6 +11,8 @@ struct QuorumsTab: TabDefinition {
   ///
   /// The selected replica determines the column.
   var selectedVoteRow: VoteRow?
+  /// Whether the user has selected a replica since opening the tab.
+  var isReplicaChosen: Bool = false
   /// The trace events that explain missing votes and replies.
   ///
   /// They cover votes that were lost or not accepted, and replies that were received or lost.
@@ -51,7 +53,20 @@ struct QuorumsTab: TabDefinition {
       MessageCopy(id: vote.messageID, kind: vote.kind, from: .replica(vote.sender), to: recipient))
   }
 
-  mutating func clearSelection() { selectedVoteRow = nil }
+  mutating func clearSelection() { (selectedVoteRow, isReplicaChosen) = (nil, true) }
+
+  mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {
+    isReplicaChosen = false
+  }
+
+  /// Returns the replica that the predicates are about; a crashed one only if the user chose it.
+  func replicaOfPredicates(in state: some SharedState) -> ReplicaID {
+    guard state.world.isCrashed(state.replica), !isReplicaChosen, selectedVoteRow == nil else {
+      return state.replica
+    }
+    let running: [ReplicaID] = state.world.members.replicas.filter { !state.world.isCrashed($0) }
+    return running.first { !state.world.isFaulty($0) } ?? running.first ?? state.replica
+  }
 
   func actions(in scene: Scene) -> [OfferedAction] {
     guard scene.world.supports(.certificates) else { return [] }
