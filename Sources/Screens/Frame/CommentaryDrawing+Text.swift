@@ -25,19 +25,22 @@ extension CommentaryDrawing {
   }
 
   /// The round that was just played, or else the last event.
-  ///
-  /// A run that ends in a wait or in a needless message shows its last significant event instead.
   var pausedHeadlineTexts: [String] {
     if let round = scene.shownRound { return round.sentences }
+    guard let events = earlierHeadlineEvents else { return lastEventTexts }
+    let texts: [String] = world.sentences(datedFor: events)
+    // What the cluster waits for now needs a second row more than an earlier event does.
+    return display.size.isEmpty ? texts : [firstFitting(display.size.columns - 2, texts)]
+  }
+
+  /// The last significant events, if the run has ended in a wait or in a needless message.
+  var earlierHeadlineEvents: [TraceEvent]? {
     let hasEnded: Bool =
       history.recentEvents.last?.isEmpty == true || world.nextEvent == nil
       || history.step == history.end && history.latestQuestion?.isAnswered == true
         && history.recentEvents.last?.first?.kind.messageWithID?.message.kind == .reply
-    guard hasEnded, world.step > 1, history.isCurrentStepHousekeeping else { return lastEventTexts }
-    guard let events = history.lastSignificantEvents, !events.isEmpty else { return lastEventTexts }
-    let texts: [String] = world.sentences(datedFor: events)
-    // What the cluster waits for now needs a second row more than an earlier event does.
-    return display.size.isEmpty ? texts : [firstFitting(display.size.columns - 2, texts)]
+    guard hasEnded, world.step > 1, history.isCurrentStepHousekeeping else { return nil }
+    return history.lastSignificantEvents.flatMap { $0.isEmpty ? nil : $0 }
   }
 
   var lastEventTexts: [String] {

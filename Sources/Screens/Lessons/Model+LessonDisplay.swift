@@ -45,7 +45,7 @@ extension Model {
     case .message(let reference):
       // A message that is no longer in flight cannot be shown; `pbftscope check` reports this as an
       // error in the scenario.
-      showMessage(reference.flatMap { try? world.envelope($0).id })
+      showMessage(reference.flatMap { try? world.envelope($0).id } ?? world.inFlight.first?.id)
     case .rules(let rule):
       (cursor.tab, tabs[RulesTab.self].isSearchable) = (.rules, false)
       show(rule)

@@ -30,26 +30,29 @@ enum MessageAction: TabAction {
 extension MessageTab {
   /// Opens the Message tab and shows the message with the given ID.
   ///
-  /// Without an ID, the tab shows the message in `selection`, or else a default message.
+  /// Without an ID, the tab shows the message in `selection`, or else follows the bold line.
   mutating func show(
     _ messageID: Int?, from selection: SelectedItem, _ context: inout ActionContext
   ) {
     let selectedID: Int? =
       context.scene.envelopes(of: selection).first?.id ?? selection.copies.compactMap(\.id).first
     let tabToReturnTo: Tab = context.cursor.tab == .message ? previousTab : context.cursor.tab
+    let chosenID: Int? = messageID ?? selectedID
     self = MessageTab(
-      previousTab: tabToReturnTo,
-      messageID: messageID ?? selectedID ?? defaultMessageID(in: context.scene))
+      previousTab: tabToReturnTo, messageID: chosenID, isMessageChosen: chosenID != nil)
     context.cursor.tab = .message
     context.request(.closeWindow)
     syncInFlightSelection(&context)
   }
 
-  /// Returns the ID of the message to show when none is selected.
+  /// Returns the ID of the message that the bold line describes.
   ///
-  /// The order of preference is: the next message to arrive, a recently received message, the last
-  /// message sent.
+  /// For an event without a message, the order of preference is: the next message to arrive, a
+  /// recently received message, the last message sent.
   private func defaultMessageID(in scene: Scene) -> Int? {
+    let events: [TraceEvent] =
+      CommentaryDrawing(scene: scene).earlierHeadlineEvents ?? scene.history.recentEvents.last ?? []
+    if let described = events.lazy.compactMap(\.kind.messageWithID).first { return described.id }
     if let next = scene.world.inFlight.first { return next.id }
     for traceEvent in scene.history.recentEvents.reversed().joined() {
       if case .receive(let id, _, _, _, _) = traceEvent.kind.unwrappingTwin { return id }
@@ -58,7 +61,7 @@ extension MessageTab {
   }
 
   fileprivate mutating func selectMessage(_ id: Int, _ context: inout ActionContext) {
-    (self.messageID, scrollOffset) = (id, 0)
+    (messageID, isMessageChosen, scrollOffset) = (id, true, 0)
     syncInFlightSelection(&context)
   }
 
@@ -142,7 +145,9 @@ extension MessageTab {
   /// Called after every input, but does nothing unless the Message tab is open.
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .message else { return }
-    if messageID == nil { messageID = defaultMessageID(in: context.scene) }
+    if !isMessageChosen, case let id = defaultMessageID(in: context.scene), id != messageID {
+      self = MessageTab(previousTab: previousTab, messageID: id)
+    }
     guard let messageID else { return }
     let currentCacheKey = CacheKey(
       id: messageID, branch: context.history.branches[context.history.branch].id,

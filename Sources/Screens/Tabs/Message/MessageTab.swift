@@ -10,10 +10,12 @@ internal import Simulation
 struct MessageTab: TabDefinition {
   /// The tab from which this one was opened; Esc returns to it.
   var previousTab: Tab = .cluster
-  /// The ID of the selected message, or nil if none is selected.
+  /// The ID of the shown message, or nil if there is none.
   ///
   /// A multicast has a separate ID for each recipient.
   var messageID: Int?
+  /// Whether the user or a lesson has selected the message; if not, the tab follows the bold line.
+  var isMessageChosen: Bool = false
   /// Whether the details pane has the keyboard focus, so that the arrow keys scroll it.
   var isDetailsFocused = false
   /// The number of lines by which the details pane is scrolled down.
@@ -141,8 +143,8 @@ extension MessageDrawing {
     let deliveryFormatter: DeliveryFormatter = DeliveryFormatter(
       copy, of: sentMessage, to: recipient(copy), in: world, formatter)
     var lines: [String] = []
-    if let tuple = tuple(of: copy.message), let acceptance = history.acceptance(of: copy) {
-      lines.append(tuple.text)
+    if let tuple = tuple(of: copy.message) { lines.append(tuple.text) }
+    if let acceptance = history.acceptance(of: copy) {
       lines += conditionsSection(acceptance, deliveryFormatter).unwrappedLines.map(\.text)
     }
     lines += formatter.fields(copy.message).map { "\($0.name): \($0.value)" }

@@ -172,7 +172,7 @@ import Testing
     throws
   {
     var driver = try ScreenshotState.request.driver()
-    driver.press(.character("M"))
+    driver.press(.down, .character("M"))
     let id = try #require(driver.model.messageTab.messageID)
     driver.press(.home)
     #expect(driver.shows("#\(id) has not been sent yet."))
