@@ -9,22 +9,18 @@ package struct LogGlyphs: Hashable, Sendable {
   package let heldBack: Unicode.Scalar
   /// The null request, in a cell that is too narrow for the word.
   package let nullRequest: Unicode.Scalar
-  /// The brackets around an entry that a VIEW-CHANGE reports as prepared.
-  package let reportStart, reportEnd: Unicode.Scalar
   /// Marks a fork in the logs, or a wrong result that a client has accepted.
   package let violation: Unicode.Scalar
 
   static let unicode: LogGlyphs = LogGlyphs(
     proposed: "−", prepared: "=", committed: "≡", gap: "□", withheld: "◇", tentative: "≈",
     rolledBack: "←", checkpointed: "─", fetched: "↓", stableCheckpoint: "▼",
-    unstableCheckpoint: "▽", times: "×", heldBack: "■", nullRequest: "∅", reportStart: "‹",
-    reportEnd: "›", violation: "!")
+    unstableCheckpoint: "▽", times: "×", heldBack: "■", nullRequest: "∅", violation: "!")
 
   static let ascii: LogGlyphs = LogGlyphs(
     proposed: "_", prepared: "=", committed: "#", gap: "%", withheld: "/", tentative: "^",
     rolledBack: "<", checkpointed: "-", fetched: "v", stableCheckpoint: "@",
-    unstableCheckpoint: "o", times: "&", heldBack: "|", nullRequest: "0", reportStart: "{",
-    reportEnd: "}", violation: "x")
+    unstableCheckpoint: "o", times: "&", heldBack: "|", nullRequest: "0", violation: "x")
 }
 
 extension Glyphs {

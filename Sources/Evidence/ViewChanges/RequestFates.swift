@@ -17,13 +17,19 @@ package struct RequestFates: Sendable {
   package let senders: [ReplicaID]
   /// The new primary as it was when it chose.
   @CopyOnWrite private(set) var chooser: Replica?
-  /// The columns of the old logs in which a replica holds a request.
+  /// The columns of the old logs in which a replica holds a request, or lacks a checkpoint.
   package private(set) var oldLogs: [SequenceNumber: LogGrid.Column] = [:]
   /// The most surprising comes first; empty while O is undecided, or if the NEW-VIEW is falsified.
   package private(set) var fates: [RequestFate] = []
   /// Whether the NEW-VIEW is sent; until then, the fates follow from the VIEW-CHANGEs so far.
   package private(set) var isDecided: Bool = false
+  /// The highest stable checkpoint of any replica, at or below which the old logs matter little.
+  package let latestCheckpoint: SequenceNumber
+  /// The IDs of the NEW-VIEW's copies that are still in flight, and so can still be falsified.
+  private var copiesInFlight: Set<Int> = []
   /// The step from which the value no longer changes, if the history has reached it.
+  ///
+  /// A NEW-VIEW that is altered after that step needs a new value.
   package private(set) var finalStep: Int?
 
   /// Whether the new primary has yet to make the VIEW-CHANGE that the fates already count on.
@@ -39,6 +45,7 @@ package struct RequestFates: Sendable {
     chooser = replicas[primary.index]
     let running: [Replica] = replicas.filter { !world.isCrashed($0.id) && $0.isMember }
     let low: SequenceNumber = running.map(\.lowWatermark).min() ?? .zero
+    latestCheckpoint = running.map(\.lowWatermark).max() ?? .zero
     let lastView: View = running.map(\.enteredView).max() ?? View(0)
     // An earlier view change has dealt with the log of a replica that has been down since.
     let current: [Replica] = replicas.filter {
@@ -63,6 +70,8 @@ package struct RequestFates: Sendable {
         RequestFate(of: $0, in: column, world, primary: primary, choice.v, choice.o)
       }
     }
+    // The checkpoint's column shows which replicas are behind it, even if no log has an entry there.
+    if latestCheckpoint > low { oldLogs[latestCheckpoint] = grid.column(latestCheckpoint) }
     fates.sort { $0.rank < $1.rank }
   }
 
@@ -73,20 +82,23 @@ package struct RequestFates: Sendable {
     let events: [TraceEvent] = history.traceEvents(of: step)
     guard let entry = events.lazy.compactMap(\.ownViewEntry).first else { return nil }
     let own: NewView = entry.newView
-    let sent: [NewView] = events.compactMap {
-      if case .send(_, .newView(let message), _, _, _) = $0.kind { message } else { nil }
+    let sent: [(id: Int, message: NewView)] = events.compactMap {
+      if case .send(let id, .newView(let message), _, _, _) = $0.kind { (id, message) } else { nil }
     }
     let isGenuine: Bool =
       !sent.isEmpty
-      && sent.allSatisfy { $0.viewChanges == own.viewChanges && $0.prePrepares == own.prePrepares }
+      && sent.allSatisfy {
+        $0.message.viewChanges == own.viewChanges && $0.message.prePrepares == own.prePrepares
+      }
     let before: World = history.world(at: step - 1)
     self.init(own.view, before: before, isGenuine ? (own.viewChanges, entry.selection) : nil)
     isDecided = true
+    copiesInFlight = Set(sent.map(\.id))
 
     // The limit keeps a request that is never proposed again from costing a replay of the whole run.
     let limit: Int = step + 1_000 + 4 * before.machines.count * before.machines.count * fates.count
     var next: Int = step
-    while next <= min(lastStep, limit), fates.contains(where: \.isOpen) {
+    while next <= min(lastStep, limit), canChange {
       let end: Int = min(lastStep, limit, next + History.snapshotInterval)
       history.visit(next...end) { for event in $0 { add(event) } }
       next = end + 1
@@ -115,8 +127,15 @@ package struct RequestFates: Sendable {
       isCollecting ? (derivation.viewChanges, derivation.expectedProposals) : nil)
   }
 
+  private var canChange: Bool {
+    !fates.isEmpty && !copiesInFlight.isEmpty || fates.contains(where: \.isOpen)
+  }
+
   private mutating func add(_ event: TraceEvent) {
     switch event.kind {
+    case .receive(let id, .newView, _, _, _), .drop(let id, .newView, _, _, _):
+      copiesInFlight.remove(id)
+    case .alter(let id, .newView, _, _, .entry) where copiesInFlight.contains(id): fates = []
     case .send(_, .prePrepare(let proposal, let batch?), .replica(primary), _, _)
     where proposal.view == view:
       for index in fates.indices

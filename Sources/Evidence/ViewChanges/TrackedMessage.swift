@@ -93,6 +93,12 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     }
   }
 
+  /// Whether every transmission was turned into another message before it arrived.
+  var isOnlyAltered: Bool {
+    !transmissions.isEmpty && inFlightTransmissions.allSatisfy(\.isEmpty)
+      && deliveryOutcomes.allSatisfy { $0.status == .unsent }
+  }
+
   /// Whether the sender has logged the message but sent it to no other replica.
   var isOnlyAtSender: Bool {
     deliveryOutcomes.indices.allSatisfy { index in

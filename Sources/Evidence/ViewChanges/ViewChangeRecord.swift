@@ -87,6 +87,8 @@ package struct ViewChangeRecord: Sendable {
     }
     addUnsentViewChanges(world)
     removeReplacedViewChanges()
+    // A NEW-VIEW whose copies were all altered in flight was neither sent nor withheld.
+    if !newViews.allSatisfy(\.isOnlyAltered) { newViews.removeAll(where: \.isOnlyAltered) }
     newViews = newViews.filter { !$0.isWithheld } + newViews.filter(\.isWithheld)
     viewChanges.sort { ($0.sender, $0.variantIndex) < ($1.sender, $1.variantIndex) }
   }
@@ -291,7 +293,7 @@ package struct ViewChangeRecord: Sendable {
 }
 
 extension NewView {
-  fileprivate func differsOnlyInMACs(from other: NewView) -> Bool {
+  package func differsOnlyInMACs(from other: NewView) -> Bool {
     replica == other.replica && isFromClaimedSender == other.isFromClaimedSender
       && viewChanges.map(\.digest) == other.viewChanges.map(\.digest)
       && prePrepares.elementsEqual(other.prePrepares) {

@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 internal import Simulation
 
 /// Builds the table's rows for PBFT: the replicas' VIEW-CHANGEs and the resulting NEW-VIEW (§4.4).
@@ -16,15 +16,6 @@ extension ViewChangeTable {
     }
     markLaterViewChanges(in: world)
     newViewRows = derivations.indices.map { newViewRow($0, in: world) }
-    let collectedCount: Int = record.viewChangesForNewView(in: world).count
-    let hasQuorum: Bool =
-      derivations[0].areProposalsDetermined
-      && collectedCount >= world.settings(of: view).voteThresholds.newView
-    completedStageCount =
-      newViewRows[0].status == .sent
-      ? 3
-      : newViewRows[0].status == .withheld || hasQuorum
-        ? 2 : record.viewChangeStarts.contains { $0 != nil } ? 1 : 0
   }
 
   private func row(for message: TrackedMessage<ViewChange>, in world: World) -> Row {
@@ -42,7 +33,7 @@ extension ViewChangeTable {
       hasEntries: true,
       checkpoint: content.lowWatermark,
       deliveries: deliveries(of: message, .viewChange, under: .viewChange),
-      step: message.step)
+      step: message.step, message: .viewChange(content))
     for claim in content.claims?.prePrepared ?? [] {
       row.entries[claim.sequence] = .prePrepared(claim.digest)
     }
@@ -52,9 +43,7 @@ extension ViewChangeTable {
     for proof in content.prepared {
       row.entries[proof.sequence] = .preparedOrAccepted(proof.digest, proof.view)
     }
-    let isUsedForNewView: Bool = derivations.contains {
-      $0.viewChanges.contains { $0.digest == content.digest }
-    }
+    let isUsedForNewView: Bool = derivations.contains { $0.uses(content) }
     row.isUnusedByPrimary = !record.newViews.isEmpty && !isUsedForNewView
     if world.settings.usesMACs, record.newViews.isEmpty, !isUsedForNewView,
       row.deliveries[deliveryColumns[0]]?.record.isReceivedAndAccepted == true
@@ -89,7 +78,8 @@ extension ViewChangeTable {
     if let newView = newViewDerivation.newView {
       row = Row(
         id: .newView(index), sender: newView.sender, status: newView.isWithheld ? .withheld : .sent,
-        deliveries: deliveries(of: newView, .newView, under: .viewChange), step: newView.step)
+        deliveries: deliveries(of: newView, .newView, under: .viewChange), step: newView.step,
+        message: .newView(newView.content), check: NewViewCheck(of: newView, in: record, world))
     }
     row.hasEntries = !newViewDerivation.viewChanges.isEmpty
     guard row.hasEntries else { return row }
@@ -103,7 +93,29 @@ extension ViewChangeTable {
   }
 }
 
+extension ViewChangeTable {
+  /// Returns whether a row's report for `n` has no say in O (§4.4).
+  ///
+  /// Its VIEW-CHANGE is not in V, the checkpoint covers `n`, or another report has won.
+  package func isOverruled(_ n: SequenceNumber, in row: Row) -> Bool {
+    if row.isUnusedByPrimary { return true }
+    guard case .preparedOrAccepted(let digest, let view)? = row.entries[n],
+      case .viewChange(let message)? = row.message,
+      let derivation = derivations.first(where: { $0.uses(message) }),
+      derivation.areProposalsDetermined
+    else { return false }
+    guard let chosen = derivation.expectedProposals.rows.first(where: { $0.sequence == n }),
+      case .proof(let chosenView, _) = chosen.reason
+    else { return true }
+    return chosen.digest != digest || chosenView != view
+  }
+}
+
 extension NewViewDerivation {
+  fileprivate func uses(_ message: ViewChange) -> Bool {
+    viewChanges.contains { $0.digest == message.digest }
+  }
+
   /// Returns the table cell that shows what the NEW-VIEW proposes for the row's sequence number.
   ///
   /// Before the NEW-VIEW is sent, the cell shows the predicted proposal, or `.undecided` if there

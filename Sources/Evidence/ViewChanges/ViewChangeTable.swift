@@ -92,6 +92,10 @@ package struct ViewChangeTable: Sendable {
     package var deliveries: [Column: Delivery] = [:]
     /// The step at which the row's message was sent.
     package var step: Int?
+    /// The row's PBFT message; nil if none has been made.
+    package var message: Message?
+    /// For a NEW-VIEW, what the backups have found.
+    package var check: NewViewCheck?
 
     /// Whether a faulty node forged or altered the row's message.
     package var isFalsified: Bool { status == .forged || status == .altered }
@@ -120,8 +124,11 @@ package struct ViewChangeTable: Sendable {
   package private(set) var requestFates: RequestFates?
   /// The count of view-change votes at each running replica that is still collecting them.
   package private(set) var voteCounts: [ReplicaID: VoteCount] = [:]
-  /// The number of completed stages out of four: view requested, votes collected, new view
-  /// announced, and view entered.
+  /// How far the requests have come in the new view; nil until a PBFT backup is active in it.
+  package internal(set) var resumption: Resumption?
+  /// The number of stages before the present one.
+  ///
+  /// Every protocol has four stages up to entering the view. PBFT has a fifth, to resume requests.
   package internal(set) var completedStageCount: Int = 0
   /// Whether the view can no longer start, because its primary or too many other replicas have
   /// moved to a later view.
@@ -162,7 +169,10 @@ package struct ViewChangeTable: Sendable {
     let isAnyCorrectMemberBehind: Bool = members.contains {
       !membersThatEnteredView.contains($0) && !world.isCrashed($0) && !world.isFaulty($0)
     }
-    if completedStageCount == 3, membersThatEnteredView.count >= settings.voteThresholds.quorum,
+    if world.supports(.certificates) {
+      findStageForPBFT(in: world)
+    } else if completedStageCount == 3,
+      membersThatEnteredView.count >= settings.voteThresholds.quorum,
       isLaterViewRequested || !isAnyCorrectMemberBehind
     {
       completedStageCount = 4
@@ -177,18 +187,24 @@ package struct ViewChangeTable: Sendable {
   }
 
   /// Puts the old logs on the table's axis.
-  package mutating func add(_ fates: RequestFates) {
+  package mutating func add(_ fates: RequestFates, in world: World) {
     requestFates = fates
     sequences = Array(
       Set(sequences + fates.oldLogs.keys).sorted().suffix(NewViewDerivation.maxRows))
+    findStageForPBFT(in: world)
   }
 
   /// The table with the new primary's proposals removed, for an exercise in which the student
   /// computes them.
   package var withoutProposals: ViewChangeTable {
     var table: ViewChangeTable = self
-    for index in newViewRows.indices { table.newViewRows[index].entries = [:] }
+    for index in newViewRows.indices {
+      table.newViewRows[index].entries = [:]
+      table.newViewRows[index].message = nil
+      table.newViewRows[index].check = nil
+    }
     table.derivations = []
+    table.resumption = nil
     return table
   }
 

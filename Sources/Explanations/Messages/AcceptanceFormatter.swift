@@ -40,10 +40,7 @@ package struct AcceptanceFormatter: Sendable {
     case .validCertificates: "each set in P is a valid prepared certificate"
     case .wellFormedClaims: "C, P and Q are well formed, and within \(sender)'s watermarks"
     case .validViewChanges: "the VIEW-CHANGEs in V are valid for \(view), and there are enough"
-    case .correctReproposals:
-      hasMACs
-        ? "X, which the 1999 paper calls O, is what \(receiver) computes from V"
-        : "O is what \(receiver) computes from V"
+    case .correctReproposals: "\(formatter.proposalsLetter) is what \(receiver) computes from V"
     }
   }
 

@@ -30,7 +30,8 @@ extension EventFormatter {
         "\(kind) \(viewChange.view) checkpoint \(viewChange.stableProof.sequence.number) P {\(proofLabels.joined(separator: ", "))}"
     case .newView(let newView):
       let sendersText = newView.viewChanges.map(\.replica.description).joined(separator: " ")
-      return "\(kind) \(newView.view) V {\(sendersText)} O {\(shortLabel(newView.prePrepares))}"
+      return
+        "\(kind) \(newView.view) V {\(sendersText)} \(proposalsLetter) {\(shortLabel(newView.prePrepares))}"
     case .status(let status):
       return
         "\(kind) \(status.view) h \(status.lowWatermark.number) executed \(status.lastExecuted.number)"

@@ -2,31 +2,47 @@ internal import Language
 internal import PBFT
 
 extension EventFormatter {
+  /// The letter for a NEW-VIEW's proposals: O in the 1999 paper, and X in that of 2002.
+  package var proposalsLetter: String { settings.usesMACs ? "X" : "O" }
+
   func viewChangeFields(_ message: ViewChange) -> [MessageField] {
     if let claimedState = message.claims {
       return [MessageField(.view, message.view.name)] + self.fields(of: claimedState)
     }
-    let checkpointProof: StableProof = message.stableProof
-    let signersText = checkpointProof.checkpoints.map(\.replica.description).joined(separator: " ")
     var fields = [
       MessageField(.view, "\(message.view.name)"),
-      MessageField(.checkpoint, "\(checkpointProof.sequence.number)"),
-      MessageField(
-        .checkpoints, signersText.isEmpty ? "none (the initial state needs no proof)" : signersText),
+      MessageField(.checkpoint, "\(message.stableProof.sequence.number)"),
+      MessageField(.checkpoints, text(of: message.stableProof)),
     ]
     if message.prepared.isEmpty { fields.append(MessageField(.prepared, "nothing")) }
-    for proof in message.prepared {
-      let sendersText = proof.prepares.map(\.replica.description).joined(separator: " ")
-      let preparesText: String =
-        sendersText.isEmpty ? "no PREPAREs" : "PREPAREs from \(sendersText)"
-      fields.append(
-        MessageField(
-          .other("P", "\(proof.sequence.label)"),
-          "\(name(of: proof.digest)) in \(label(proof.view)): PRE-PREPARE from "
-            + "\(proof.prePrepare.replica), \(preparesText)"
-        ))
-    }
     return fields
+      + message.prepared.map { MessageField(.other("P", $0.sequence.label), text(of: $0)) }
+  }
+
+  private func text(of proof: StableProof) -> String {
+    guard !proof.checkpoints.isEmpty else {
+      return proof.sequence == .zero ? "none (the initial state needs no proof)" : "none"
+    }
+    let signersText = proof.checkpoints.map(\.replica.description).joined(separator: " ")
+    return signersText + (proof.digest.map { ", for state digest \(name(of: $0))" } ?? "")
+      + (forgery(in: proof).map { ", but \($0)" } ?? "")
+  }
+
+  private func text(of proof: PreparedProof) -> String {
+    let sendersText = proof.prepares.map(\.replica.description).joined(separator: " ")
+    let preparesText = sendersText.isEmpty ? "no PREPAREs" : "PREPAREs from \(sendersText)"
+    return "\(name(of: proof.digest)) in \(label(proof.view)): PRE-PREPARE from "
+      + "\(proof.prePrepare.replica), \(preparesText)"
+      + (forgery(in: proof).map { ", but \($0)" } ?? "")
+  }
+
+  /// Returns the checkpoint in X, which our NEW-VIEW leaves to the receiver to compute from V.
+  func startingCheckpoint(of message: NewView) -> Claims.Entry? {
+    guard settings.usesMACs else { return nil }
+    return ClaimDecision(
+      message.viewChanges, members: settings.members, logSize: settings.logSize,
+      rulesOff: settings.rulesOff
+    ).chosenCheckpoint?.entry
   }
 
   /// Returns the fields of a NEW-VIEW: the contents of each VIEW-CHANGE in *V*, and each proposal
@@ -45,14 +61,18 @@ extension EventFormatter {
         MessageField($0.kind, $0.value, isNested: true)
       }
     }
+    if let start = startingCheckpoint(of: message) {
+      let text = "\(name(of: start.digest)) at \(start.sequence.label)"
+      fields.append(MessageField(.other(proposalsLetter, "checkpoint"), text))
+    }
     if message.prePrepares.isEmpty {
-      fields.append(MessageField(.other(nil, "O"), "nothing to re-propose"))
+      fields.append(MessageField(.other(nil, proposalsLetter), "nothing to re-propose"))
     }
     for prePrepare in message.prePrepares {
       let justification = justification(of: prePrepare, in: message)
       fields.append(
         MessageField(
-          .other("O", "\(prePrepare.sequence.label)"),
+          .other(proposalsLetter, "\(prePrepare.sequence.label)"),
           "\(name(of: prePrepare.digest)): \(justification)"))
     }
     return fields

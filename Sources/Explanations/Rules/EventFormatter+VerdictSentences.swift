@@ -489,6 +489,11 @@ extension EventFormatter {
             + "valid ones"
           : "\(facts.voteCountText(.newView, "valid VIEW-CHANGEs from different replicas")), too few for "
             + "a NEW-VIEW", shortRejectionReasons: ["no valid quorum in V", "invalid V"])
+    case .newViewComputed where settings.usesMACs:
+      return VerdictSentences(
+        accepted: "the NEW-VIEW's checkpoint and requests (X) follow from its VIEW-CHANGEs (V)",
+        refused: "the NEW-VIEW's requests (X) do not follow from its VIEW-CHANGEs (V)",
+        shortRejectionReasons: ["X does not follow from V", "wrong X"])
     case .newViewComputed:
       return VerdictSentences(
         accepted:

@@ -4,19 +4,21 @@ internal import PBFT
 
 /// Says how many of the new primary's choices of VIEW-CHANGEs carry a request into the new view.
 extension FateFormatter {
-  /// Returns the sentence in several lengths, longest first.
-  func sentences(on tally: ViewChangeChoices.Tally, _ fate: RequestFate) -> [String] {
-    guard tally.choiceCount > 1 else {
-      return ["\(all.primary) has only one choice of VIEW-CHANGEs.", "There is only one choice."]
-    }
+  /// The first such sentence on a screen also says what a choice is.
+  func sentence(on tally: ViewChangeChoices.Tally, _ fate: RequestFate, isFirst: Bool) -> String {
     let total: String = tally.choiceCount.withThousandsSeparators
-    return [" of VIEW-CHANGEs", ""].map { kind in
-      switch tally.keepingCount {
-      case 0: "No choice\(kind) carries it\(isUnprepared(fate) ? ": nobody prepared it" : "")."
-      case tally.choiceCount: "All \(total) choices\(kind) carry it\(reasonForAll(tally, fate))."
-      case let count:
-        "\(count.withThousandsSeparators) of \(total) choices\(kind) \(agreeing("carry", with: count)) it\(condition(tally))."
-      }
+    let start: String = "\(all.primary) has \(total) choices of which VIEW-CHANGEs to use, and"
+    switch tally.keepingCount {
+    case 0:
+      let reason: String = isUnprepared(fate) ? ": nobody prepared it" : ""
+      return "\(isFirst ? start + " none" : "No choice") carries it\(reason)."
+    case tally.choiceCount:
+      return
+        "\(isFirst ? start + " all" : "All \(total) choices") carry it\(reasonForAll(tally, fate))."
+    case let count:
+      let number: String = count.withThousandsSeparators
+      let subject: String = isFirst ? "\(start) \(number)" : "\(number) of \(total) choices"
+      return "\(subject) \(agreeing("carry", with: count)) it\(condition(tally))."
     }
   }
 

@@ -19,7 +19,9 @@ struct FateFormatter {
   /// Returns a request's line in several lengths, longest first: its fate, the reason and what follows.
   ///
   /// With `tally`, it also says what the other choices of VIEW-CHANGEs would do.
-  func wordings(_ fate: RequestFate, _ tally: ViewChangeChoices.Tally? = nil) -> [String] {
+  func wordings(_ fate: RequestFate, _ tally: ViewChangeChoices.Tally? = nil, isFirst: Bool = true)
+    -> [String]
+  {
     let start: String = all.isDecided ? "" : "So far, "
     let sequels: [String] = all.isDecided ? sequels(fate) : [""]
     let full: String =
@@ -28,16 +30,14 @@ struct FateFormatter {
     let bare: String = "\(start)\(decision(fate))."
     let briefSequel: String = sequels[sequels.count - 1]
     var versions: [[String]] = [[full, sequels[0]], [brief, briefSequel], [brief], [bare]]
-    if let tally {
-      let choices: [String] = sentences(on: tally, fate)
-      // Otherwise, the sentence about the choices gives the reason.
+    if let tally, tally.choiceCount > 1 {
+      let choices: String = sentence(on: tally, fate, isFirst: isFirst)
+      // Until V is fixed, the sentence about the choices can stand for the reason.
       let needsReason: Bool =
-        tally.choiceCount == 1 || !(fate.omittedBy + fate.hiddenBy).isEmpty || fate.isOverridden
+        all.isDecided || !(fate.omittedBy + fate.hiddenBy).isEmpty || fate.isOverridden
       let lead: String = needsReason ? brief : bare
       versions = [
-        [full, choices[0], sequels[0]], [lead, choices[0], sequels[0]],
-        [lead, choices[0], briefSequel],
-        [lead, choices[0]], [lead, choices[1]], [bare, choices[0]], [bare, choices[1]],
+        [full, choices, sequels[0]], [lead, choices, sequels[0]], [lead, choices, briefSequel],
       ]
     }
     return versions.map { $0.filter { !$0.isEmpty }.joined(separator: " ") }.uniqued()
@@ -51,7 +51,8 @@ struct FateFormatter {
       isForgotten
       ? "\(formatter.label(all.view)) forgets \(formatter.name(of: fate.digest))"
       : decision(fate, namesSuccessor: true)
-    return "\(decision): \(reason(fate))\(deduction(fate))"
+    let fetch: String = fate.mustBeFetched ? ", and \(all.primary) fetches it" : ""
+    return "\(decision): \(reason(fate))\(deduction(fate))\(fetch)"
   }
 
   /// Returns a clause such as "B loses seq 2".

@@ -8,34 +8,57 @@ extension ViewChangeCaptions {
   /// What a VIEW-CHANGE has for a prepared request; with MACs, it carries no proof.
   package var reportNoun: String { world.settings.usesMACs ? "claim" : "certificate" }
 
-  /// Returns what the VIEW-CHANGEs in V report for `n`, longest first.
+  /// The derivation of O, once the new primary has VIEW-CHANGEs to compute from.
+  private var derivation: NewViewDerivation? {
+    table.derivations.first.flatMap { $0.viewChanges.isEmpty ? nil : $0 }
+  }
+
+  /// The sequence numbers that bound O, with their names in the paper.
   ///
-  /// The result is empty while the new primary has no VIEW-CHANGE to compute from.
+  /// The 2002 paper calls the checkpoint h, and has no name for the upper bound.
+  package var bounds: [(name: String, n: SequenceNumber)] {
+    guard let derivation, derivation.areProposalsDetermined else { return [] }
+    let selection: Selection = derivation.expectedProposals
+    return world.settings.usesMACs
+      ? [("h", selection.minS)] : [("min-s", selection.minS), ("max-s", selection.maxS)]
+  }
+
+  /// Returns the rule that decides the entry for `n`, longest first; empty if none does yet.
   package func grounds(at n: SequenceNumber) -> [String] {
-    guard let derivation = table.derivations.first, !derivation.viewChanges.isEmpty else {
-      return []
-    }
-    if n <= derivation.expectedProposals.minS { return ["in the checkpoint", "checkpoint", ""] }
+    guard let derivation else { return [] }
+    let selection: Selection = derivation.expectedProposals
+    if n <= selection.minS { return ["in the checkpoint", "checkpoint", "ckpt"] }
     let reports: [Report] = derivation.viewChanges.flatMap { Self.reports(in: $0, at: n) }
     guard let first = reports.first else {
       // With MACs, a VIEW-CHANGE may still claim that the request pre-prepared.
-      return [world.settings.usesMACs ? "none prepared" : "no certificate", "none", "0"]
+      if world.settings.usesMACs { return ["none prepared", "none"] }
+      let isBeyondO: Bool = n > selection.maxS && selection.maxS > selection.minS
+      return isBeyondO ? ["above max-s", "none"] : ["no certificate", "no cert.", "none"]
     }
-    let count: String = "\(reports.count)"
-    if reports.count == 1 { return ["1, from \(first.sender)", count] }
-    guard reports.contains(where: { $0.digest != first.digest }) else {
-      return [pluralised(reports.count, reportNoun), count]
+    let chosen: Selection.Reason? = selection.rows.first { $0.sequence == n }?.reason
+    guard case .proof(let view, _)? = chosen else {
+      if derivation.areProposalsDetermined { return ["too few vouch", "too few", "few"] }
+      return derivation.rows.contains { $0.sequence == n && isDisputed($0) }
+        ? ["undecided", "?"] : count(of: reports)
     }
-    let shares: String = reports.map(\.digest).uniqued()
-      .map { digest in String(reports.count { $0.digest == digest }) }.joined(separator: ":")
-    guard let view = decidingView(among: reports, at: n, derivation) else {
-      return ["conflict, \(shares)", "conflict", shares]
+    if reports.allSatisfy({ $0.digest == first.digest && $0.view == first.view }) {
+      return count(of: reports)
     }
-    return ["view \(view.name) wins", "\(view) wins", shares]
+    let latest: [Report] = reports.filter { $0.view >= view }
+    if latest.allSatisfy({ $0.view == view && $0.digest == latest[0].digest }) {
+      return ["highest view", "highest", "\(view)"]
+    }
+    if world.settings.usesMACs { return ["vouched for", "vouched", "A2"] }
+    return latest.contains { $0.view > view }
+      ? ["lowest view", "lowest", "\(view)"] : ["first in V", "first", "1st"]
+  }
+
+  private func count(of reports: [Report]) -> [String] {
+    let short: String = world.settings.usesMACs ? "claim" : "cert"
+    return [pluralised(reports.count, reportNoun), pluralised(reports.count, short), short, ""]
   }
 
   private struct Report {
-    let sender: ReplicaID
     let digest: Digest
     let view: View
   }
@@ -44,17 +67,6 @@ extension ViewChangeCaptions {
     let entries: [Claims.Entry] =
       message.claims?.prepared
       ?? message.prepared.map { Claims.Entry($0.sequence, $0.digest, in: $0.view) }
-    return entries.filter { $0.sequence == n }.map {
-      Report(sender: message.replica, digest: $0.digest, view: $0.view)
-    }
-  }
-
-  /// Returns the view of the chosen request's latest report, unless a rival is from that view too.
-  private func decidingView(
-    among reports: [Report], at n: SequenceNumber, _ derivation: NewViewDerivation
-  ) -> View? {
-    let chosen: Digest? = derivation.rows.first { $0.sequence == n }?.expectedProposal?.digest
-    guard let view = reports.filter({ $0.digest == chosen }).map(\.view).max() else { return nil }
-    return reports.allSatisfy { $0.digest == chosen || $0.view != view } ? view : nil
+    return entries.filter { $0.sequence == n }.map { Report(digest: $0.digest, view: $0.view) }
   }
 }

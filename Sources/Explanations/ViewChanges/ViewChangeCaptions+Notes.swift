@@ -9,7 +9,8 @@ package struct ViewChangeNote: Hashable, Sendable {
   ///
   /// When space is short, the more important notes are shown.
   package enum Importance: Hashable, Comparable, Sendable {
-    case selectedSequence, problem, fate, progress, waiting, proposalChoice, rejection, background
+    case selectedSequence, problem, stateTransfer, fate
+    case progress, waiting, proposalChoice, rejection, background
   }
 
   package let importance: Importance
@@ -40,34 +41,31 @@ extension ViewChangeCaptions {
     }
     let waitingReplicaNotes: [ViewChangeNote] =
       table.hasBegun ? notesOnWaitingReplicas(pbftFormatter) : []
-    var notes: [ViewChangeNote] = [
-      ViewChangeNote(
-        isNewViewOnItsWay ? .background : .progress,
-        [true, false].map {
-          pbftFormatter.progressSummary(byName: $0, withPrimary: waitingReplicaNotes.isEmpty)
-        })
-    ]
-    notes += table.derivations.flatMap(pbftFormatter.newViewRejections).map {
+    var notes: [ViewChangeNote] = []
+    // Once the one NEW-VIEW is sent, the table shows where it is.
+    if table.newViewRows.count > 1 || table.newViewRows[0].status != .sent {
+      let summaries: [String] = [true, false].map {
+        pbftFormatter.progressSummary(byName: $0, withPrimary: waitingReplicaNotes.isEmpty)
+      }
+      notes.append(ViewChangeNote(.progress, summaries))
+    }
+    // A wrong entry has a note of its own, which says more than its rejection.
+    let unexplained: [NewViewDerivation] = zip(table.derivations, table.newViewRows).filter {
+      !$0.rows.contains(where: \.hasWrongProposal) || $1.check?.verdict == .rejectedEarlier
+        || $1.id != .newView(0)
+    }.map(\.0)
+    notes += unexplained.flatMap(pbftFormatter.newViewRejections).map {
       ViewChangeNote(.problem, ["NEW-VIEW: \($0)."])
     }
     notes += pbftFormatter.viewChangeRejections.map { ViewChangeNote(.rejection, [$0 + "."]) }
-    notes += waitingReplicaNotes + laterViewNotes + comingTimeoutNotes + timeoutNotes
-    notes += fateWordings.map {
-      ViewChangeNote(
-        $0.sequence == selected ? .selectedSequence : .fate, $0.wordings, rank: $0.rank)
-    }
+    notes +=
+      waitingReplicaNotes + stateTransferNotes + laterViewNotes + comingTimeoutNotes + timeoutNotes
+    notes += fateNotes(selecting: selected)
     if let newViewDerivation = table.derivations.first {
       notes += proposalNotes(newViewDerivation, pbftFormatter, selected)
     }
     notes += pbftFormatter.rollbackTexts.map { ViewChangeNote(.background, $0.map { $0 + "." }) }
     return notes
-  }
-
-  /// Whether the one NEW-VIEW is sent and nobody has rejected it, so that the table says it all.
-  private var isNewViewOnItsWay: Bool {
-    guard table.newViewRows.count == 1, let row = table.newViewRows.first else { return false }
-    let isRejected: Bool = row.deliveries.values.contains { $0.record.status.category == .rejected }
-    return row.status == .sent && !isRejected
   }
 
   /// Returns notes on what the new primary and the backups are waiting for.
@@ -80,7 +78,7 @@ extension ViewChangeCaptions {
       !world.isCrashed(pbftFormatter.primary)
       && table.record.viewChangeStarts[pbftFormatter.primary.index] != nil
     for id in table.members {
-      let progressSentence: String = "\(id) \(pbftFormatter.progressPhrase(id))."
+      var progressSentence: String { "\(id) \(pbftFormatter.progressPhrase(id))." }
       switch table.record.progress(of: id, in: world) {
       case .collectingViewChanges(let voteCount, let requirement)
       where voteCount < requirement.effectiveCount:
@@ -139,14 +137,31 @@ extension ViewChangeCaptions {
     ]
   }
 
-  /// The line of each request, by sequence number; none while a question is open.
-  var fateWordings: [(sequence: SequenceNumber, wordings: [String], rank: Int)] {
+  /// Returns the line of each request by sequence number, or only those at the selected one.
+  ///
+  /// There are none while a question is open.
+  func fateNotes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
     guard let all = table.requestFates, !hidesAnswers else { return [] }
     let words: FateFormatter = FateFormatter(all, formatter)
-    return all.fates.enumerated().sorted { $0.element.sequence < $1.element.sequence }.map {
-      rank, fate in
-      (fate.sequence, words.wordings(fate, choices?.tally(of: fate)), rank)
+    let importance: ViewChangeNote.Importance = selected == nil ? .fate : .selectedSequence
+    let ranked = all.fates.enumerated().filter { selected == nil || $1.sequence == selected }
+    return ranked.sorted { $0.element.sequence < $1.element.sequence }.enumerated().map {
+      let (rank, fate): (Int, RequestFate) = $1
+      let wordings: [String] = words.wordings(fate, choices?.tally(of: fate), isFirst: $0 == 0)
+      return ViewChangeNote(importance, wordings, rank: rank)
     }
+  }
+
+  /// Names the running replicas that have not executed up to the new view's checkpoint (§4.4).
+  private var stateTransferNotes: [ViewChangeNote] {
+    guard table.newViewRows[0].status == .sent, let start = table.newViewRows[0].checkpoint else {
+      return []
+    }
+    let behind: [Principal] = table.members.filter {
+      !world.isCrashed($0) && world.lastExecuted(of: $0) < start
+    }.map(Principal.replica)
+    let text: String = "behind checkpoint \(start.number), and must fetch its state."
+    return behind.isEmpty ? [] : [ViewChangeNote(.stateTransfer, ["\(behind.with("are")) \(text)"])]
   }
 
   /// Explains the cells of VIEW-CHANGEs that later ones have replaced (§4.5.2).

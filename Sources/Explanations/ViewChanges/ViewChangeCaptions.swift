@@ -68,7 +68,7 @@ package struct ViewChangeCaptions: Sendable {
         ]
       } ?? []
     return (
-      name,
+      name + (table.isAbandoned ? " (given up)" : ""),
       suffixesWithFormulas + [
         "\(newPrimarySuffix) needs \(newViewQuorum.effectiveCount) \(voteKindText)",
         "\(newPrimarySuffix) needs \(newViewQuorum.effectiveCount)", newPrimarySuffix, "",
@@ -76,22 +76,34 @@ package struct ViewChangeCaptions: Sendable {
     )
   }
 
-  /// The names of the four stages of a view change.
-  package var stageNames: [String] {
+  /// The names of the stages of a view change, in several lengths.
+  package var stageNames: [[String]] {
     switch replicationProtocol {
     case .pbft:
-      [
-        world.settings.rotationInterval == nil ? "time out" : "leave", "collect VIEW-CHANGEs",
-        "send NEW-VIEW", "check and enter",
+      let start: String = world.settings.rotationInterval == nil ? "time out" : "leave"
+      let collect: String = "collect " + pluralised(newViewQuorum.effectiveCount, "VIEW-CHANGE")
+      let compute: String = "compute " + formatter.proposalsLetter
+      return [
+        [start, collect, compute, "backups check", "resume"],
+        [start, "collect", compute, "check", "resume"],
       ]
-    case .vr: ["time out", "announce the change", "collect logs", "start the view"]
-    case .paxos: ["time out", "send PREPARE", "collect PROMISEs", "lead and re-propose"]
+    case .vr:
+      return [
+        ["time out", "announce the change", "collect logs", "start the view"],
+        ["time out", "announce", "collect", "start"],
+      ]
+    case .paxos:
+      return [
+        ["time out", "send PREPARE", "collect PROMISEs", "lead and re-propose"],
+        ["time out", "prepare", "collect", "lead"],
+      ]
     }
   }
 
-  /// The two-line heading of the sender column.
+  /// The two-line heading of the sender column; in PBFT, the first line is kept for min-s.
   package var senderHeading: [String] {
-    [replicationProtocol.viewChangeVoteKind.rawValue, "from"]
+    let kind: String = replicationProtocol.viewChangeVoteKind.rawValue
+    return pbftFormatter == nil ? [kind, "from"] : ["", kind]
   }
 
   /// The two-line heading of the column that shows each sender's checkpoint (PBFT) or its last view
@@ -103,18 +115,14 @@ package struct ViewChangeCaptions: Sendable {
       ? [] : pbftFormatter == nil ? ["normal", "view"] : ["check-", "point"]
   }
 
-  /// Returns alternative headings for the group of sequence-number columns, longest first.
+  /// Returns alternative headings for the sequence-number columns of VR or Multi-Paxos.
   ///
   /// If `namesSequences` is true, the headings include the word "seq". Use this when the columns
   /// are so narrow that they are labelled `5` instead of `seq 5`.
   package func sequenceColumnsHeading(namesSequences: Bool) -> [String] {
     let suffix: String = namesSequences ? " at seq" : ""
     switch replicationProtocol {
-    case .pbft:
-      return [
-        "\(table.hasBegun ? "old log" : "log")\(suffix)", "log\(suffix)",
-        namesSequences ? "seq" : "log",
-      ]
+    case .pbft: return []
     case .vr: return ["log" + suffix]
     case .paxos:
       return [" (in ballot)", " (ballot)", "(ballot)", ""].map { "accepted" + suffix + $0 }
@@ -142,12 +150,15 @@ package struct ViewChangeCaptions: Sendable {
       replicationProtocol.hasBallots
       ? "new log"
       : replicationProtocol.viewChangeKinds[replicationProtocol.viewChangeKinds.count - 1].rawValue
-    return table.newViewRows.count > 1 ? "\(name) \(index + 1)" : name
+    let set: String = pbftFormatter == nil ? "" : " (\(formatter.proposalsLetter))"
+    return (table.newViewRows.count > 1 ? "\(name) \(index + 1)" : name) + set
   }
 
   /// Returns a short label for a row's status, such as `timed out`; the label may be empty.
   package func statusLabel(for row: ViewChangeTable.Row) -> String {
-    if row.isUnusedByPrimary, !row.isFalsified { return "not used" }
+    if row.isUnusedByPrimary, !row.isFalsified {
+      return pbftFormatter == nil ? "not used" : "not in V"
+    }
     return switch row.status {
     case .timedOut: "timed out"
     case .regularChange: "scheduled"

@@ -47,36 +47,12 @@ extension ViewChangeFormatter {
 
   // MARK: One VIEW-CHANGE
 
-  /// Describes a VIEW-CHANGE's checkpoints (C), prepared requests (P), pre-prepared requests (Q)
-  /// and acknowledgements.
-  func details(of message: TrackedMessage<ViewChange>, _ claims: Claims) -> [String] {
-    func requestListText(_ entries: [Claims.Entry]) -> String {
-      entries.isEmpty
-        ? "nothing"
-        : entries.map {
-          "\(formatter.phrase(for: $0.digest)) at \($0.sequence.label) in view \($0.view.name)"
-        }.joined(separator: ", ")
-    }
-    let checkpointTexts: [String] = claims.checkpoints.map {
-      "\($0.sequence.number) (state digest \($0.digest.description.prefix(8)))"
-    }
-    var lines: [String] = [
-      "h = \(claims.low.number), C claims \(noun("checkpoint", for: checkpointTexts.count)) "
-        + checkpointTexts.joinedAsList(),
-      "P claims as prepared: " + requestListText(claims.prepared),
-      "Q claims as pre-prepared: " + requestListText(claims.prePrepared),
-    ]
+  /// Says who has acknowledged a VIEW-CHANGE; nil if it needs no acknowledgements.
+  func acknowledgementsText(of message: ViewChange) -> String? {
     let requiredCount: Int = viewChangeRecord.acknowledgementsNeeded(in: world)
-    if message.sender != primary, requiredCount > 0 {
-      let acknowledgers: [ReplicaID] = viewChangeRecord.acknowledgers(
-        of: message.content, in: world)
-      lines.append(
-        "acknowledged to \(primary) by " + listWithThreshold(acknowledgers, requiredCount))
-    }
-    if !message.content.isFromClaimedSender {
-      lines.append("forged: the MACs were not made with the keys of \(message.sender)")
-    }
-    return lines
+    guard settings.usesMACs, message.replica != primary, requiredCount > 0 else { return nil }
+    let acknowledgers: [ReplicaID] = viewChangeRecord.acknowledgers(of: message, in: world)
+    return "acknowledged to \(primary) by " + listWithThreshold(acknowledgers, requiredCount)
   }
 
   // MARK: Choosing the checkpoint and proposals
@@ -91,7 +67,7 @@ extension ViewChangeFormatter {
     guard viewChangeCount >= decision.quorum || decision.chosenCheckpoint != nil else {
       let countText: String =
         "V has \(viewChangeCount) of the \(decision.quorum) VIEW-CHANGEs needed"
-      return [["\(countText) to choose a checkpoint and compute O", countText]]
+      return [["\(countText) to choose a checkpoint and compute X", countText]]
     }
     let chosenIndex: Int? = decision.checkpointCandidates.firstIndex {
       $0 == decision.chosenCheckpoint
@@ -147,7 +123,7 @@ extension ViewChangeFormatter {
       ]
     case .null where derivation.areProposalsDetermined && row.expectedProposal == nil:
       return row.sequence > derivation.expectedProposals.maxS
-        ? ["nothing can have committed here or above, so O ends earlier", "nothing to re-propose"]
+        ? ["nothing can have committed here or above, so X ends earlier", "nothing to re-propose"]
         : ["stays empty, as null-request is disabled", "null-request is disabled"]
     case .null:
       return [

@@ -1,17 +1,16 @@
 package import Evidence
 internal import Language
-package import PBFT
+internal import PBFT
 internal import Simulation
 
-/// The details of a PBFT view change, one fact per line, for the details window and the line-based
-/// `--plain` mode.
+/// The details of a PBFT view change, one fact per line, for the line-based `--plain` mode.
 extension ViewChangeFormatter {
   /// Describes the whole view change, one fact per line.
   package func lines(_ derivations: [NewViewDerivation]) -> [String] {
     let title: String =
       "the primary of \(viewName) is \(primary) (\(primaryFormula)), which needs \(voteRequirement(.newView)) VIEW-CHANGEs"
     let replicaLines: [String] = members.flatMap(statusLines)
-    guard hasBegun else { return [title, progressSummary()] + explanation + replicaLines }
+    guard hasBegun else { return [title, progressSummary()] + replicaLines }
     return [title, progressSummary()] + viewChangeRecord.viewChanges.flatMap(lines)
       + viewChangeRejections
       + rollbackTexts.map { $0[0] } + derivations.flatMap(lines) + replicaLines
@@ -20,14 +19,14 @@ extension ViewChangeFormatter {
   /// Describes a replica's progress and timer.
   ///
   /// If a Byzantine replica runs as two copies (twins), a second line describes the second copy.
-  package func statusLines(of id: ReplicaID) -> [String] {
+  private func statusLines(of id: ReplicaID) -> [String] {
     ["\(id) " + [progressPhrase(id), timerText(id)].filter { !$0.isEmpty }.joined(separator: "; ")]
       + (secondCopyViewDescription(id).map { ["\(id)' \($0)"] } ?? [])
   }
 
   /// Describes a VIEW-CHANGE: its origin, the checkpoint and prepared requests that it reports, and
   /// which replicas have received it.
-  package func lines(_ message: TrackedMessage<ViewChange>) -> [String] {
+  private func lines(_ message: TrackedMessage<ViewChange>) -> [String] {
     let originText: String =
       switch viewChangeRecord.origin(of: message, in: world) {
       case .replica(let viewChangeStart):
@@ -37,44 +36,21 @@ extension ViewChangeFormatter {
       case .forged: "sent at \(message.time.roundedSecondsText) s, forged"
       case .altered: "sent at \(message.time.roundedSecondsText) s, without part of the true report"
       }
-    let contentLines: [String] =
-      message.content.claims.map { details(of: message, $0) } ?? certificateLines(in: message)
-    return ([originText] + contentLines + [deliverySummary(of: message, to: members)]).map {
-      "VIEW-CHANGE from \(senderLabel(message)): \($0)"
-    }
+    let fields: [MessageField] = Array(formatter.viewChangeFields(message.content).dropFirst())
+    let remarks: [String?] = [
+      acknowledgementsText(of: message.content), falseSenderText(of: message.content),
+      deliverySummary(of: message, to: members),
+    ]
+    return ([originText] + fields.map { "\($0.name): \($0.value)" } + remarks.compactMap(\.self))
+      .map { "VIEW-CHANGE from \(senderLabel(message)): \($0)" }
   }
 
-  private func certificateLines(in message: TrackedMessage<ViewChange>) -> [String] {
-    let stableCheckpoint = message.content.stableProof
-    let signers: [ReplicaID] = stableCheckpoint.checkpoints.map(\.replica).sorted()
-    let checkpointProofText: String =
-      signers.isEmpty
-      ? "C is empty, because the initial state needs no proof"
-      : "C has CHECKPOINTs from \(signers.joinedAsList()) for state digest "
-        + (stableCheckpoint.digest.map { String($0.description.prefix(8)) } ?? "(none)")
-        + remark(on: formatter.forgery(in: stableCheckpoint))
-    var lines: [String] = ["h = \(stableCheckpoint.sequence.number), \(checkpointProofText)"]
-    if message.content.prepared.isEmpty {
-      lines.append("P is empty: it reports no prepared request above h")
-    }
-    lines += message.content.prepared.map { "P has \($0.sequence.label) = \(text(of: $0))" }
-    let signature: Signature = message.content.signature
-    if signature.signedBy != .replica(message.sender) {
-      let verb: String = signature.authenticator.isEmpty ? "signed" : "authenticated"
-      lines.append(
-        "the message claims to be from \(message.sender) but is \(verb) by "
-          + (signature.signedBy?.description ?? "no known key"))
-    }
-    return lines
+  private func falseSenderText(of message: ViewChange) -> String? {
+    guard !message.isFromClaimedSender else { return nil }
+    let verb: String = message.hasDigitalSignature ? "signed" : "authenticated"
+    return "the message claims to be from \(message.replica) but is \(verb) by "
+      + (message.signature.signedBy?.description ?? "no known key")
   }
-
-  private func text(of proof: PreparedProof) -> String {
-    "\(formatter.phrase(for: proof.digest)), prepared in view \(proof.view.name) (PRE-PREPARE from "
-      + "\(proof.prePrepare.replica), PREPAREs from \(proof.prepares.map(\.replica).sorted().joinedAsList()))"
-      + remark(on: formatter.forgery(in: proof))
-  }
-
-  private func remark(on forgery: String?) -> String { forgery.map { ", but \($0)" } ?? "" }
 
   private func deliverySummary<Content>(
     of message: TrackedMessage<Content>, to replicas: [ReplicaID]
@@ -89,7 +65,7 @@ extension ViewChangeFormatter {
 
   /// Describes a NEW-VIEW: its VIEW-CHANGEs (V), the sequence numbers that it re-proposes (O), its
   /// delivery to each backup, and the reason for each re-proposal.
-  package func lines(_ derivation: NewViewDerivation) -> [String] {
+  private func lines(_ derivation: NewViewDerivation) -> [String] {
     guard !derivation.viewChanges.isEmpty || derivation.newView != nil else {
       return [noViewChangesText]
     }
@@ -113,7 +89,7 @@ extension ViewChangeFormatter {
 
   var nothingToProposeText: String {
     settings.usesMACs
-      ? "O is empty: V claims nothing as prepared above the checkpoint"
+      ? "X has no request: V claims nothing as prepared above the checkpoint"
       : "O is empty: V has no prepared certificate above the checkpoint"
   }
 
@@ -150,7 +126,8 @@ extension ViewChangeFormatter {
     let showsAcknowledgedLabel: Bool =
       derivation.decisionWithMACs != nil && derivation.newView == nil
     return "\(prefix): V = \(showsAcknowledgedLabel ? "acknowledged " : "")VIEW-CHANGEs of "
-      + "\(spaceSeparatedNames(derivation.viewChanges.map(\.replica).sorted())), O = PRE-PREPAREs"
+      + "\(spaceSeparatedNames(derivation.viewChanges.map(\.replica).sorted()))"
+      + (settings.usesMACs ? "" : ", O = PRE-PREPAREs")
   }
 
   private func sequenceRangeLines(_ derivation: NewViewDerivation) -> [String] {
@@ -176,8 +153,8 @@ extension ViewChangeFormatter {
       switch derivation.entry(for: row) {
       case .undecided: "\(label) is undecided"
       case .proposed(let digest), .wrongProposal(let digest?):
-        "O has \(formatter.phrase(for: digest)) at \(label)"
-      default: "O has nothing at \(label)"
+        "\(formatter.proposalsLetter) has \(formatter.phrase(for: digest)) at \(label)"
+      default: "\(formatter.proposalsLetter) has nothing at \(label)"
       }
     let reason: String = newViewEntryExplanations(row, derivation)[0]
     guard let decision = derivation.decisionWithMACs else {
@@ -195,21 +172,6 @@ extension ViewChangeFormatter {
       + (candidateSupportLines + candidateRejectionTexts(row, derivation).map { $0[0] }).map {
         "\(label): \($0)"
       }
-  }
-
-  /// Describes the NEW-VIEW's proposal for one sequence number in detail.
-  ///
-  /// The lines give the reason for the proposal, each VIEW-CHANGE's prepared certificate (unless
-  /// MACs are used), and the replicas that have already executed the sequence number.
-  package func details(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
-    let certificateTexts: [String] = derivation.viewChanges.map { viewChange in
-      viewChange.prepared.first { $0.sequence == row.sequence }.map {
-        "\(viewChange.replica) has \(text(of: $0))"
-      }
-        ?? "\(viewChange.replica) has no prepared certificate for \(row.sequence.label)"
-    }
-    return lines(row, derivation) + (settings.usesMACs ? [] : certificateTexts)
-      + [alreadyExecutedNote(row)].compactMap(\.self)
   }
 
   /// Explains why candidate requests were not chosen for this sequence number, in a view change

@@ -57,7 +57,8 @@ extension ViewChangeFormatter {
     }
     let flawText: String =
       derivation.areProposalsDetermined
-      ? "O differs from the set that V requires" : "the claims in V do not decide O"
+      ? "\(formatter.proposalsLetter) differs from the set that V requires"
+      : "the claims in V do not decide X"
     return rejectionTexts.isEmpty && !derivation.isCorrect ? [flawText] : rejectionTexts
   }
 
@@ -99,21 +100,6 @@ extension ViewChangeFormatter {
     }
     return reasons.map { "\($0); \(primary) \(fetchNote.long)" }
       + reasons.map { "\($0); \(primary) \(fetchNote.short)" } + reasons
-  }
-
-  /// Returns a note that lists the running replicas that have already executed the request in
-  /// `row`; nil if there are none.
-  ///
-  /// A replica that passed the sequence number by state transfer is listed too.
-  package func alreadyExecutedNote(_ row: NewViewRow) -> String? {
-    let digest = row.proposedDigest ?? row.expectedProposal?.digest
-    let replicasThatExecuted = world.pbftReplicas.filter { replica in
-      replica.lastExecuted >= row.sequence && !world.isCrashed(replica.id)
-        && world.executedDigest(insteadOf: digest, at: row.sequence, by: replica.id) == nil
-    }.map(\.id)
-    return replicasThatExecuted.isEmpty
-      ? nil
-      : "\(replicasThatExecuted.joinedAsList()) already executed \(row.sequence.label) and \(agreeing("do", with: replicasThatExecuted.count)) not execute it again"
   }
 
   /// Says what happened to a message at one replica, such as `lost it in a crash`.

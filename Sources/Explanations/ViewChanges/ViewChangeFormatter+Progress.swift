@@ -31,7 +31,7 @@ extension ViewChangeFormatter {
           !viewChangeRecord.isNewViewVerified(
             at: acceptedNewView.deliveryRecord(at: id).step, in: world)
           ? "accepted \(viewChangeRecord.derivation(of: acceptedNewView, in: world).isCorrect ? "the" : "a wrong") NEW-VIEW unchecked (the rule was disabled)"
-          : "verified O against V"
+          : "verified \(formatter.proposalsLetter) against V"
         return "\(verificationPhrase) and entered \(viewName)\(timeSuffix)"
       }
       return "entered \(viewName)\(timeSuffix)"

@@ -71,32 +71,4 @@ extension ViewChangeFormatter {
     }
     return "timer off (\(formatter.inactiveTimerExplanation(reason)))"
   }
-
-  /// Describes a replica's timeout, its back-off and its pending requests.
-  package func timerDetails(_ id: ReplicaID) -> [String] {
-    guard let replica = world.pbftReplica(id) else { return [] }
-    let backOffText: String =
-      isOff(.backOff)
-      ? "the timeout never grows, because rule back-off is disabled"
-      : replica.settings.emulates(.doublingTimeoutPerView)
-        ? "each further view doubles the timeout: \(backOffTimeoutsText(replica))"
-        : "the timeout doubles each time a view change fails: \(backOffTimeoutsText(replica))"
-    var detailLines: [String] = [
-      "\(baseTimeoutText(replica)); its current timeout: \(secondsText(replica.timeout))",
-      backOffText,
-    ]
-    if !replica.waitingRequests.isEmpty {
-      detailLines.append(
-        "pending requests: "
-          + replica.waitingRequests.map { "\($0.request)" }.joined(separator: ", "))
-    }
-    return detailLines
-  }
-
-  /// Lists the first four timeouts of a replica's exponential back-off.
-  private func backOffTimeoutsText(_ replica: Replica) -> String {
-    (0..<4).map { secondsText(replica.settings.viewChangeTimeout.doubled($0)) }.joined(
-      separator: ", ")
-      + " and so on"
-  }
 }

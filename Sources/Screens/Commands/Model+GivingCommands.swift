@@ -90,6 +90,8 @@ extension Model {
       let isRepair = !plan.commands.contains { $0.isFault || $0.isWorkload }
       let isFollowUp = isRepair || plan.joinsQuestionAt != nil
       history.ask(question, isRequestOrRepair: isFollowUp, since: stepOfLatestStop)
+    case .setUp(let setUp) where setUp.isFollowUp:
+      history.ask(question, isRequestOrRepair: true, since: stepOfLatestStop)
     case .setUp(let setUp):
       question.isTakenBackWhole = true
       history.store(question)

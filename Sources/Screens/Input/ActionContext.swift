@@ -71,6 +71,8 @@ indirect enum DeferredAction {
   case playAnswer(question: Int?)
   case parts(PartsCommand), replaceParts(PartList)
   case playChoice(ChoicePlan, words: String)
+  /// Replaces the notice of an earlier request.
+  case showNotice(String)
   case suspendRun, setSpeed(Speed)
   case open(any Window), closeWindow
   /// Opens the command prompt with this text already typed.

@@ -66,6 +66,7 @@ extension Model {
     case .playChoice(let plan, let words):
       history.seek(plan.step)
       try give(.setUp(LogSetUp(choice: plan, asking: words)))
+    case .showNotice(let text): notice = Notice(text)
     case .suspendRun: suspendRun()
     case .setSpeed(let speed): preferences.speed = speed
     case .open(let newWindow): window = newWindow

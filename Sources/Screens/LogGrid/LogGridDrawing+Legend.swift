@@ -161,10 +161,6 @@ extension LogCellDrawing {
         (
           .symbol(glyphs.log.heldBack), "the messages for this entry are held back from the replica"
         ),
-        (
-          .symbol(word: text(glyphs.log.reportStart) + " " + text(glyphs.log.reportEnd)),
-          "a VIEW-CHANGE reports the entry as prepared"
-        ),
         (symbol(of: .tentative), "executed before it committed"),
         (symbol(of: .rolledBack), "such an execution was undone"),
       ]

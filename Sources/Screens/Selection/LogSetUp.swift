@@ -10,7 +10,7 @@ struct LogSetUp: Sendable {
   let commands: [Command]
   /// The versions of the sentence on the result, longest first.
   let sentences: [String]
-  /// The `advance` or `end-view` that the commands stand for.
+  /// The `advance`, `end-view` or `deliver each` that the commands stand for.
   var name: Command?
   /// The sequence number that the screen follows afterwards.
   var sequence: SequenceNumber?
@@ -18,6 +18,8 @@ struct LogSetUp: Sendable {
   var words: String?
   /// Whether it replays a view change with other VIEW-CHANGEs.
   var isChoice: Bool = false
+  /// Whether it only takes the latest question further, and so is no question of its own.
+  var isFollowUp: Bool = false
 
   var plan: PlannedQuestion {
     PlannedQuestion(

@@ -10,6 +10,7 @@ extension Model {
     guard let offeredAction = offeredActions.first(where: { $0.action == action }) else {
       throw InputRefusal(unavailableActionMessage(action))
     }
+    if let links = offeredAction.round { return try deliverRound(links) }
     let (selectedEnvelope, inFlightBefore): (Envelope?, [Envelope]) = (
       selectedInFlightMessage, world.inFlight
     )

@@ -5,6 +5,11 @@ internal import Scenarios
 internal import Simulation
 
 extension SharedState {
+  var limitedAssignment: Assignment? {
+    guard let attempt = lesson?.assignmentProgress?.attempt, !attempt.isSolved else { return nil }
+    return attempt.assignment.hasLimits ? attempt.assignment : nil
+  }
+
   /// The sequence number of the selected replica's cell in the log grid, if a cell is selected.
   var selectedCell: SequenceNumber? {
     cursor.tab == .cluster && cursor.focus == .replicas && cursor.client == nil
@@ -14,11 +19,6 @@ extension SharedState {
 
 /// Sets up a situation on the log grid, and changes the view in it.
 extension Model {
-  var limitedAssignment: Assignment? {
-    guard let attempt = lesson?.assignmentProgress?.attempt, !attempt.isSolved else { return nil }
-    return attempt.assignment.hasLimits ? attempt.assignment : nil
-  }
-
   /// The actions on the selected cell, whose commands are worked out only when they are performed.
   var cellActions: [OfferedAction] {
     guard let n = selectedCell, world.supports(.certificates), limitedAssignment == nil else {
@@ -78,6 +78,23 @@ extension Model {
     }
     let sentence = "Checkpoint \(n.number) is stable at \(unstable.joinedAsList())."
     try give(.setUp(LogSetUp(commands: commands, sentences: [sentence])))
+  }
+
+  /// Delivers those messages of a round that are not held back, and sums it up in the bold line.
+  mutating func deliverRound(_ links: LinkPattern) throws(InputRefusal) {
+    // A pattern would be matched against all messages again for each delivery.
+    let commands: [Command] = world.inFlightMessages(matching: links, for: .hold).map {
+      .deliver(.number($0.id))
+    }
+    let sentence: String =
+      "The \(links.filter.kind?.pluralName ?? "messages") in flight are delivered."
+    let setUp = LogSetUp(
+      commands: commands, sentences: [sentence], name: .each(.deliver, links), isFollowUp: true)
+    let stepBefore: Int = history.step
+    try give(.setUp(setUp))
+    if let round = ShownRound(lastSince: stepBefore, in: history) {
+      presentation.show(round, in: history)
+    }
   }
 
   private mutating func toggleHolding(_ n: SequenceNumber) throws(InputRefusal) {

@@ -22,6 +22,9 @@ struct OfferedAction: Hashable, Sendable {
   /// False if the action's key gives other commands, so that only the actions menu offers these.
   var hasKey: Bool = true
 
+  /// The round of messages that the action delivers, in place of `commands`.
+  var round: LinkPattern?
+
   /// Returns whether the actions menu needs only one line for this action and another.
   func sharesMenuLine(with other: OfferedAction) -> Bool {
     commands == other.commands && (action == other.action || isSharedRepair && other.isSharedRepair)

@@ -26,6 +26,7 @@ extension ViewChangeTab: SelectionSaving {
 
   mutating func restore(_ screen: SavedScreen, in model: Model) {
     viewChangeEvents.follow(model.history)
+    cachedTable = nil
     view = table(in: Scene(model)).views.first { $0.number == screen.details[.subject] }
     let table: ViewChangeTable = table(in: Scene(model))
     choose(screen.item(.row, of: table.items), in: table)
@@ -91,10 +92,13 @@ extension LadderTab: SelectionSaving {
 }
 
 extension MessageTab: SelectionSaving {
-  func save(to screen: inout SavedScreen, in model: Model) { screen.details[.subject] = messageID }
+  func save(to screen: inout SavedScreen, in model: Model) {
+    screen.details[.subject] = isMessageChosen ? messageID : nil
+  }
 
   mutating func restore(_ screen: SavedScreen, in model: Model) {
     messageID = screen.details[.subject]
+    isMessageChosen = messageID != nil
   }
 }
 

@@ -119,10 +119,6 @@ private let request = "request alice append x a"
       ["R0 times out", "(a primary's timer: not in the paper's section 4)"], "resent"
     ),
     (
-      "cut COMMIT *>R1 n1; load 300ms; run 1300ms", "V 1 enter enter", ["its timer for alice/1"],
-      "already executed"
-    ),
-    (
       "world auth=macs; misbehave alice bad-mac to backups; \(request); run 500ms", "Q",
       ["R1 R2 R3 (not pre-prepared)"], "no PRE-PREPARE"
     ),
@@ -168,6 +164,12 @@ private let request = "request alice append x a"
     let driver = try ScreenDriver(playing: script, keys: keys)
     let text = driver.textWithFacts + driver.wholeWindowText
     #expect(present.allSatisfy(text.containsWords) && !text.containsWords(absent), "\(text)")
+  }
+
+  @Test func `a timer does not call a request executed that its replica has not executed`() throws {
+    let driver = try ScreenDriver(playing: "cut COMMIT *>R1 n1; load 300ms; run 1300ms")
+    let text = driver.viewChangeDetails
+    #expect(text.contains("its timer for alice/1") && !text.contains("already executed"), "\(text)")
   }
 
   @Test func `the header and "crash primary" follow the view that most replicas change to`() throws

@@ -56,10 +56,10 @@ import Testing
   @Test func `the View change tab uses words, and only the new primary's column`() throws {
     var driver = try driver(#"O␛\\G\2gg%gg"#)
     driver.expect(
-      "R2 timed out ‹A executed› B pre-prepared ‹C prepared› arrived",
-      "R3 not used ‹A executed› B pre-prepared · in flight",
+      "R2 timed out A in view 0 ✓ B pre-prepared C in view 0 arrived",
+      "R3 not in V A in view 0 ✓ B pre-prepared · in flight",
       "R2: in flight R3: in flight")
-    #expect(!driver.words(of: "page").contains(#/[✓►−≡]|min-s/#))
+    #expect(!driver.words(of: "page").contains(#/[−≡●]/#))
     let sentences = (driver.lines(of: "page") + driver.lines(of: "commentary")).filter {
       $0.contains(#/\. *$/#)
     }
@@ -127,7 +127,7 @@ import Testing
   func `the marks that new users did not understand are gone`(keys: String) throws {
     let driver = try driver(keys)
     #expect(
-      !driver.text.contains(#/replies ○|key:|append x a|T ?\d\.\ds| \+\d+ R|min-s/#),
+      !driver.text.contains(#/replies ○|key:|append x a|T ?\d\.\ds| \+\d+ R/#),
       "\(driver.text)")
     let bar = driver.timeline().drop { $0 != "├" }.replacing("view 1", with: "")
     #expect(!bar.contains { $0.isLetter || $0.isNumber })

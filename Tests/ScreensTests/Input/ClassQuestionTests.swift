@@ -35,7 +35,7 @@ import Testing
     }
     let omittedReplica = try #require([0, 2, 3].first { $0 != first && $0 != second })
     driver.expect(
-      "Stage 4 of 4", "R\(omittedReplica) not used", "R\(first) timed out",
+      "► compute O", "R\(omittedReplica) not in V", "R\(first) timed out",
       "R\(second) timed out")
     #expect(
       driver.model.world.replicas[1].newView?.viewChanges.map(\.replica.index).sorted()
@@ -50,8 +50,9 @@ import Testing
     Question(
       "One replica executed, the others only prepared, and the primary dies",
       "1 b o n l y space e x enter } 0 c V )",
-      "R1 ★ joined ‹A executed›", "R2 timed out ‹A prepared›", "R3 timed out ‹A prepared›",
-      "NEW-VIEW A",
+      "R1 ★ joined A in view 0, executed", "R2 timed out A prepared in view 0",
+      "R3 timed out A prepared in view 0",
+      "NEW-VIEW (O) A",
       "A keeps seq 1"),
     Question(
       "What if the primary is only slow?", within: 10, "b v e r y space s enter )",

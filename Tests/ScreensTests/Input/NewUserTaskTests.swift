@@ -84,11 +84,9 @@ import Testing
       #expect(
         driver.text.contains(try Regex("R\(index) (★ )?not yet .*times out in ■")), "\(driver.text)"
       )
-      var driverShowingDetails = driver
-      driverShowingDetails.pressKeys("\(index) enter enter")
-      driverShowingDetails.expect(
+      let line =
         "R\(index) is a backup in view 0; its timer for alice/1 is set for \(formattedTime(timer.due))"
-      )
+      #expect(driver.viewChangeDetails.contains(line))
     }
     #expect((1...3).contains { timer(driver, of: $0) != nil })
   }
@@ -131,7 +129,7 @@ import Testing
     )
     let senderNames = newView.viewChanges.map { "\($0.replica)" }.sorted().joinedAsList()
     driver.expect(
-      "NEW-VIEW A",
+      "NEW-VIEW (O) A",
       "A keeps seq 1: \(senderNames) report it as prepared")
     #expect(driver.shows("view 1  primary R1"))
   }

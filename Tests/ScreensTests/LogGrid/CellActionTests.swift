@@ -112,7 +112,7 @@ import Testing
     var byMenu = driver
     try byMenu.ask("bview now\n")
     try driver.click(on: "% change view")
-    for screen in [driver, byMenu] { screen.expect("R2 timed out ‹A prepared›") }
+    for screen in [driver, byMenu] { screen.expect("R2 timed out A prepared in view 0") }
   }
 
   @Test(arguments: [("n=7", "g down g g g"), ("auth=macs", "g g down g g")])
@@ -121,6 +121,7 @@ import Testing
   {
     var driver = try ScreenDriver(settings)
     driver.pressKeys(#"\ 2 g g % g g g g"#)
+    driver.resize(120, 36)
     driver.expect("A keeps seq 1", "those with R2", "from R1")
     driver.pressKeys("O U % " + withoutR2)
     driver.expect("A is left out", "again at seq 1.")

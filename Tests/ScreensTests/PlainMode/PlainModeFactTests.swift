@@ -63,10 +63,10 @@ import Testing
     let newView = try #require(world.replicas[1].newView)
     for change in newView.viewChanges {
       let senderLines = output.filter { $0.hasPrefix("VIEW-CHANGE from \(change.replica): ") }
-      #expect(senderLines.filter { $0.contains(": P has seq ") }.count == change.prepared.count)
+      #expect(senderLines.filter { $0.contains(": P seq ") }.count == change.prepared.count)
       #expect(
         senderLines.contains {
-          $0.contains(": h = \(change.stableProof.sequence.number), C is empty")
+          $0.contains(": n checkpoint: \(change.stableProof.sequence.number)")
         })
       #expect(
         senderLines.contains { $0.contains("R1 accepted it") || change.replica == ReplicaID(1) })
@@ -89,11 +89,12 @@ import Testing
     #expect(session.enter("view-change 1").output == output)
   }
 
-  @Test func `before any view change, the "view-change" query explains how one works`() throws {
+  @Test func `before any view change, the "view-change" query names the stages of one`() throws {
     var session = try makeSession("2-primary-crash.pbft", stops: 4)
     let output = session.enter("view-change").output
     #expect(output[1].hasPrefix("No view change yet."))
-    #expect(output.contains { $0.hasPrefix("1. A backup's timer expires.") })
+    #expect(
+      output.contains("stages: time out, collect 3 VIEW-CHANGEs, compute O, backups check, resume"))
     #expect(
       output.contains { $0.hasPrefix("R3 is a backup in view 0; its timer for alice/2 is set for") }
     )

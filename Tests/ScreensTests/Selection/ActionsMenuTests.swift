@@ -63,7 +63,7 @@ import Testing
     var driver = try driverWithNewViewInFlight()
     driver.pressKeys("enter")
     driver.expect(
-      "The NEW-VIEW from R1 to R2", "Enter Show details", "M Inspect or alter", "g Deliver now",
+      "The NEW-VIEW from R1 to R2", "M Inspect or alter", "g Deliver now",
       "x Drop", "w Hold back",
       "X Drop all 3 copies", "Ctrl-X Drop all 3 copies and any resent")
     driver.pressKeys("X")
@@ -112,7 +112,7 @@ import Testing
     driver.pressKeys("W")
     #expect(driver.model.world.inFlight.allSatisfy { !$0.isHeld })
     driver.pressKeys("G")
-    driver.expect("Complete", "R1, R2 and R3 entered view 1")
+    driver.expect("R2, R3 compute O", "R2:[entered] R3: entered")
   }
 
   @Test func `if "drop" or "hold" matches several messages, a notice says which one was affected`()

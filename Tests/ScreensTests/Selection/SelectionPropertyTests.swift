@@ -132,7 +132,7 @@ import Testing
     // The selected table cell must be in the recipient's column and the sender's row. A NEW-VIEW or
     // START-VIEW has its own row.
     let rows = screen.text.split(separator: "\n", omittingEmptySubsequences: false).map(Array.init)
-    let heading = rows.first { String($0).hasPrefix(" from") } ?? []
+    let heading = rows.last { String($0).contains(#/^ (from|VIEW-CHANGE) .*│ (to )?R/#) } ?? []
     #expect(
       String(heading.dropFirst(cell.x + 1)).replacing("to ", with: "").hasPrefix(
         "\(selectedMessage.to)"),

@@ -1,4 +1,5 @@
 import Simulation
+import Explanations
 import Language
 import Cells
 import Scenarios
@@ -64,12 +65,16 @@ extension ScreenDriver {
     }
   }
 
-  /// The words of the window that "Show details" opens on the View change tab.
+  /// All notes of the View change tab, whether or not they fit, and the lines of plain mode.
   var viewChangeDetails: String {
     var driver = self
     if model.tab != .viewChange { driver.type("V") }
-    driver.model.update(ViewChangeTab.self, ViewChangeAction.showDetails.perform)
-    return driver.wholeWindowText
+    let captions = ViewChangeDrawing(
+      scene: driver.scene, tab: driver.model.tabs[ViewChangeTab.self]
+    )
+    .captions(of: driver.model.viewChangeTable)
+    return (captions.notes(selecting: nil).map { $0.wordings[0] } + captions.lines).joined(
+      separator: " ")
   }
 
   /// A copy of this test driver with the screen switched to ASCII glyphs.

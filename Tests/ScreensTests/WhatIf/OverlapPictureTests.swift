@@ -83,7 +83,7 @@ import Testing
   @Test func `the View change table marks who has executed a request`() throws {
     var driver = try ScreenDriver("")
     try driver.ask("bonly exec\n)V")
-    let marked = driver.text.split(separator: "\n").filter { $0.contains("A executed") }
+    let marked = driver.text.split(separator: "\n").filter { $0.contains("A in view 0, executed") }
     #expect(marked.map { $0.prefix(3) } == [" R3"], "\(driver.text)")
   }
 }

@@ -1,6 +1,7 @@
 internal import Cells
 internal import Evidence
 internal import Explanations
+internal import Language
 internal import PBFT
 internal import Simulation
 
@@ -38,6 +39,11 @@ extension MessageDrawing {
     }
     // The list of recipients shows a message in flight, and the heading shows one that is lost.
     if copy.status.hasArrived, let sentence = delivery.statusSentence { section.add(sentence) }
+    if case .viewChange(let message) = copy.message, case .replica(let id) = copy.to,
+      let acknowledgers = world.pbftReplica(id)?.acknowledgers(of: message), !acknowledgers.isEmpty
+    {
+      section.add("\(id) has VIEW-CHANGE-ACKs for it from \(acknowledgers.joinedAsList()).")
+    }
     return section
   }
 

@@ -23,10 +23,7 @@ extension MessageDrawing {
   /// Returns nil for a message that section 4 of the PBFT paper does not define.
   func tuple(of message: Message, limits: MessageTuple.Limits = .none) -> [Span]? {
     let notation = MessageTuple(formatter, symbols: scene.tupleSymbols, limits: limits)
-    return notation.pieces(of: message)?.map { piece in
-      let colour = piece.digest.map { Style(scene.requestColour(of: $0)) }
-      return Span(piece.text, (colour ?? scene.style(message)).bold)
-    }
+    return notation.pieces(of: message).map { scene.spans(of: $0, in: scene.style(message).bold) }
   }
 
   /// Says whose key authenticated the message, and who sent it if that is another node.
@@ -103,4 +100,9 @@ extension MessageDrawing {
 
 extension Scene {
   var tupleSymbols: MessageTuple.Symbols { glyphs.isASCII ? .ascii : .unicode }
+
+  /// Returns the pieces of a tuple, with each request in its own colour.
+  func spans(of pieces: [MessageTuple.Piece], in style: Style) -> [Span] {
+    pieces.map { Span($0.text, $0.digest.map { Style(requestColour(of: $0), .bold) } ?? style) }
+  }
 }

@@ -23,6 +23,13 @@ struct NoteLayout {
     notes.indices.count { notes[$0].importance == .fate && linesByNoteIndex[$0] == nil }
   }
 
+  /// Returns whether a note of one of these kinds has no line.
+  func leavesOut(_ kinds: [ViewChangeNote.Importance]) -> Bool {
+    notes.indices.contains {
+      kinds.contains(notes[$0].importance) && linesByNoteIndex[$0, default: []].isEmpty
+    }
+  }
+
   var lines: [ViewChangeLine] {
     linesByNoteIndex.sorted { $0.key < $1.key }.flatMap(\.value).map {
       ViewChangeLine(text: $0, width: width)
@@ -90,7 +97,7 @@ struct NoteLayout {
       switch importance {
       case .problem, .rejection: Style(.fault)
       case .selectedSequence: .plain.bold
-      case .fate, .progress, .proposalChoice, .waiting, .background: .plain
+      case .stateTransfer, .fate, .progress, .proposalChoice, .waiting, .background: .plain
       }
     return [Span(text, style)].wrapped(width: width)
   }

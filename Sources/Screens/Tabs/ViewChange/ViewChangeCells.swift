@@ -6,116 +6,159 @@ internal import PBFT
 internal import Simulation
 
 /// Draws the entries of the view-change table, as the filled cells that the logs have.
-///
-/// One column on either side of a cell is kept for the brackets of a report, so that no cell moves
-/// when its replica sends a VIEW-CHANGE.
 struct ViewChangeCells: Drawing {
   typealias Row = ViewChangeTable.Row
 
+  /// The line of a cell that has its text, and the fill of any further lines.
+  struct Box {
+    let spans: [Span]
+    let fill: Style
+  }
+
   let scene: Scene
   private let table: ViewChangeTable
-  private let style: EntryStyle
-  private let cells: LogCellDrawing
+  private let nameWidth: Int
+  /// The columns beside a cell of Multi-Paxos, for the ballot of its entry.
+  private let ballotWidth: Int
 
-  init(_ table: ViewChangeTable, style: EntryStyle, _ scene: Scene) {
+  /// The fill of a report that has no say in the NEW-VIEW.
+  static let faint: Style = Style(.freeCell)
+
+  init(_ table: ViewChangeTable, _ scene: Scene) {
     self.scene = scene
     self.table = table
-    self.style = style
     let lastName: String = DigestShortNames.name(of: scene.world.requestLabels.count - 1)
-    let nameWidth: Int = lastName.columns + (scene.settings.batchSize > 1 ? 2 : 0)
-    let phaseWidth: Int =
-      switch style {
-      case .words: LogCellDrawing.wordWidth
-      case .shortWords: LogCellDrawing.shortWordWidth
-      case .symbols, .narrowSymbols: 1
-      }
-    cells = LogCellDrawing(scene: scene, width: nameWidth + 1 + phaseWidth, nameWidth: nameWidth)
+    nameWidth = lastName.columns + (scene.settings.batchSize > 1 ? 2 : 0)
+    ballotWidth = scene.settings.protocol.hasBallots ? "(\(table.view.name))".columns : 0
   }
 
-  /// The columns of a cell with its brackets.
-  var width: Int { cells.width + 2 }
+  /// From the width of `A v0` to that of `A in view 0, executed` with margins.
+  var widthLimits: ClosedRange<Int> {
+    let widest: Int = nameWidth + (world.supports(.certificates) ? 22 : 14)
+    return nameWidth + 3 + ballotWidth...widest + ballotWidth
+  }
 
-  /// Returns a row's entry: for a PBFT replica, its old log's cell and what it has reported.
-  func entry(_ n: SequenceNumber, of row: Row, isPointedAt: Bool = false) -> [Span] {
-    let marker: LogCellDrawing.Marker? = isPointedAt ? .pointer : nil
-    guard case .viewChange = row.id else { return [" "] + proposal(row.entries[n], marker: marker) }
-    guard let logs = table.requestFates?.oldLogs else {
-      return entryWithoutOldLog(n, of: row, marker: marker)
+  private func logCells(width: Int) -> LogCellDrawing {
+    LogCellDrawing(scene: scene, width: width - ballotWidth, nameWidth: nameWidth)
+  }
+
+  /// Returns a row's entry: what its message has at `n`, or else what its sender's log has.
+  func entry(_ n: SequenceNumber, of row: Row, width: Int, marker: LogCellDrawing.Marker?) -> Box {
+    guard case .viewChange = row.id else { return proposal(row.entries[n], width, marker: marker) }
+    guard world.supports(.certificates) else {
+      return crashTolerantEntry(n, of: row, width, marker)
     }
-    var cell: LogCell = logs[n]?.cells[row.sender.index].beforeViewChange ?? LogCell(state: .unused)
-    if case .preparedOrAccepted(let digest, _)? = row.entries[n], cell.digest == nil {
-      // The log has discarded the entry since, or has never held what the report claims.
-      guard world.executedDigest(at: n, by: row.sender) == digest else {
-        return reportWithoutCell(row.entries[n], in: row).highlighted(if: isPointedAt)
-      }
-      cell = LogCell(state: .reached(.executed), digest: digest)
-    }
-    let logged: [Span] = spans(of: cell, disagreement: logs[n]?.disagreement, marker: marker)
-    switch row.entries[n] {
-    case .preparedOrAccepted(let digest, let view)?:
-      // An entry that is only pre-prepared is from a later view than its report.
-      guard cell.digest == digest, cell.state != .reached(.prePrepared) else {
-        return [" "] + logged + reportWithoutCell(row.entries[n], in: row)
-      }
-      return bracketed(logged, digest, view, in: row)
-    case .prePrepared(let digest)?:
-      return [" "] + logged + (cell.digest == digest ? [] : [name(digest)]) + [Span("(Q)", .muted)]
-    default: return [" "] + logged
+    let column: LogGrid.Column? = table.requestFates?.oldLogs[n]
+    let cell: LogCell = loggedCell(n, of: row)
+    switch (row.entries[n], cell.digest) {
+    case (.preparedOrAccepted(let digest, let view?)?, _):
+      let isFork: Bool = column?.disagreement == .fork && cell.state == .reached(.executed)
+      let isFurther: Bool = cell.digest == digest && cell.isBeyondPrepared
+      let fill: Style =
+        isFork
+        ? Style(.alert) : LogCellDrawing.fill(of: isFurther ? cell.state : .reached(.prepared))
+      return box(
+        digest, reportTexts(digest, in: view, logged: cell),
+        table.isOverruled(n, in: row) ? Self.faint : fill, width, marker)
+    case (_, let digest?) where row.hasEntries && cell.isPrepared && n > row.checkpoint ?? .zero:
+      return box(digest, [" not reported", " omitted", "?"], Self.faint, width, marker)
+    case (.prePrepared(let digest)?, _) where digest != cell.digest:
+      return box(LogCell(state: .reached(.prePrepared), digest: digest), width, marker)
+    default: return box(cell, width, marker, column?.disagreement)
     }
   }
 
-  private func spans(
-    of cell: LogCell, disagreement: LogGrid.Disagreement? = nil, marker: LogCellDrawing.Marker?
-  ) -> [Span] {
+  private func loggedCell(_ n: SequenceNumber, of row: Row) -> LogCell {
+    if let column = table.requestFates?.oldLogs[n] {
+      return column.cells[row.sender.index].beforeViewChange
+    }
+    return LogCell(state: n <= row.checkpoint ?? .zero ? .checkpointed : .unused)
+  }
+
+  /// Returns what follows the request's name in a report, longest first.
+  ///
+  /// Where there is room, it adds what the sender's log has beyond the report.
+  private func reportTexts(_ digest: Digest, in view: View, logged cell: LogCell) -> [String] {
+    let (long, short): (String, String) = (" in view \(view.name)", " \(view)")
+    guard let logged = cell.digest, logged != digest || cell.isBeyondPrepared else {
+      return [" prepared" + long, long, short, "\(view)"]
+    }
+    let rival: String = logged == digest ? "" : scene.requestLabel(logged) + " "
+    let mark: String = rival + logCells(width: 1).mark(of: cell.state)
+    return [
+      "\(long), \(rival)\(formatter.name(of: cell.state))", "\(long) \(mark)", long,
+      "\(short) \(mark)", short, "\(view)",
+    ]
+  }
+
+  private func box(
+    _ digest: Digest, _ texts: [String], _ fill: Style, _ width: Int,
+    _ marker: LogCellDrawing.Marker?
+  ) -> Box {
+    let names: [String] = [
+      scene.requestLabel(digest) + scene.forgeryMark(digest),
+      digest == Batch.null.digest ? text(glyphs.log.nullRequest) : scene.requestLabel(digest),
+    ]
+    let name: String = firstFitting(width - (texts.last?.columns ?? 0), names)
+    let rest: String = firstFitting(width - name.columns, texts + [""])
+    let spareColumns: Int = width - name.columns - rest.columns
+    // The text stands where a log cell of this width has it: in the middle, or at the left in words.
+    let margin: Int = width > nameWidth + 1 + LogCellDrawing.wordWidth ? min(spareColumns, 1) : 0
+    let indent: Int = logCells(width: width).spellsPhases ? margin : max(spareColumns, 0) / 2
+    let nameStyle: Style = marker.map { LogCellDrawing.style(of: $0, on: fill) } ?? fill
+    let spans: [Span] = [
+      Span(name.rightAligned(name.columns + indent), nameStyle), Span(rest, fill),
+      Span.blank(spareColumns - indent, fill),
+    ]
+    return Box(spans: spans, fill: fill)
+  }
+
+  func box(
+    _ cell: LogCell, _ width: Int, _ marker: LogCellDrawing.Marker? = nil,
+    _ disagreement: LogGrid.Disagreement? = nil
+  ) -> Box {
+    let cells: LogCellDrawing = logCells(width: width)
     guard cell.state == .checkpointed else {
-      return cells.lines(of: cell, disagreement: disagreement, marker: marker)[0]
+      let spans: [Span] = cells.lines(of: cell, disagreement: disagreement, marker: marker)[0]
+      let isFork: Bool = disagreement == .fork && cell.state == .reached(.executed)
+      return Box(spans: spans, fill: isFork ? Style(.alert) : LogCellDrawing.fill(of: cell.state))
     }
-    let line: Span = Span.repeating(text(glyphs.log.checkpointed), cells.width, Style(.frame))
-    return [line.highlighted(if: marker != nil)]
-  }
-
-  private func reportWithoutCell(_ entry: ViewChangeTable.Entry?, in row: Row) -> [Span] {
-    guard case .preparedOrAccepted(let digest, let view)? = entry else { return [] }
-    return bracketed([name(digest)], digest, view, in: row)
-  }
-
-  private func bracketed(_ spans: [Span], _ digest: Digest, _ view: View?, in row: Row) -> [Span] {
-    // Before view 2, every report is from view 0.
-    let showsView: Bool = table.view.numberInEpoch > 1 && !formatter.isUnproposedBogusDigest(digest)
-    let viewText: String = showsView ? view?.description ?? "" : ""
-    let style: Style = row.isUnusedByPrimary ? .muted : Style(.focus)
-    return [Span.symbol(glyphs.log.reportStart, style)] + spans
-      + [Span(text(glyphs.log.reportEnd) + viewText, style)]
+    let line: String = String(repeating: text(glyphs.log.checkpointed), count: cells.width)
+    let word: String = firstFitting(cells.width, [formatter.name(of: cell.state), line])
+    return Box(spans: [cells.centred(word, .muted).highlighted(if: marker != nil)], fill: .plain)
   }
 
   /// Returns what a message of VR or Multi-Paxos carries, or else what its sender has executed.
-  private func entryWithoutOldLog(_ n: SequenceNumber, of row: Row, marker: LogCellDrawing.Marker?)
-    -> [Span]
-  {
+  private func crashTolerantEntry(
+    _ n: SequenceNumber, of row: Row, _ width: Int, _ marker: LogCellDrawing.Marker?
+  ) -> Box {
     let executed: Digest? = world.executedDigest(at: n, by: row.sender)
-    guard case .preparedOrAccepted(let digest, let view)? = row.entries[n] else {
+    guard case .preparedOrAccepted(let digest, let ballot)? = row.entries[n] else {
       let shown: Digest? = row.hasEntries ? nil : executed
-      let cell: LogCell = LogCell(
-        state: shown == nil ? .unused : .reached(.executed), digest: shown)
-      return [" "] + spans(of: cell, marker: marker)
+      let state: LogCell.State = shown == nil ? .unused : .reached(.executed)
+      return box(LogCell(state: state, digest: shown), width, marker)
     }
-    let firstPhase: Milestone =
-      world.supports(.certificates) ? .prepared : Milestone.all(in: settings.protocol)[0]
-    let cell: LogCell = LogCell(
-      state: .reached(executed == digest ? .executed : firstPhase), digest: digest)
-    return [" "] + spans(of: cell, marker: marker) + (view.map { [Span("(\($0.name))")] } ?? [])
+    let phase: Milestone = executed == digest ? .executed : Milestone.all(in: settings.protocol)[0]
+    let cell: Box = box(LogCell(state: .reached(phase), digest: digest), width, marker)
+    return Box(spans: cell.spans + (ballot.map { [Span("(\($0.name))")] } ?? []), fill: cell.fill)
   }
 
   /// Returns an entry of the NEW-VIEW.
-  private func proposal(_ entry: ViewChangeTable.Entry?, marker: LogCellDrawing.Marker?) -> [Span] {
-    func filled(_ texts: [String], _ fill: Style) -> [Span] {
-      let name: String = firstFitting(cells.width, texts)
-      let leftColumns: Int = (cells.width - name.columns) / 2
-      // The fill is too pale for the usual marker, so a pointer inverts the name.
-      return [
+  private func proposal(
+    _ entry: ViewChangeTable.Entry?, _ width: Int, marker: LogCellDrawing.Marker?
+  )
+    -> Box
+  {
+    let width: Int = width - ballotWidth
+    func filled(_ texts: [String], _ fill: Style) -> Box {
+      let name: String = firstFitting(width, texts)
+      let leftColumns: Int = (width - name.columns) / 2
+      // The fill is too pale for the usual marker, so a marker inverts the name.
+      let spans: [Span] = [
         Span.blank(leftColumns, fill), Span(name, fill).highlighted(if: marker != nil),
-        Span.blank(cells.width - name.columns - leftColumns, fill),
+        Span.blank(width - name.columns - leftColumns, fill),
       ]
+      return Box(spans: spans, fill: fill)
     }
     switch entry {
     case .proposed(Batch.null.digest)?:
@@ -124,47 +167,43 @@ struct ViewChangeCells: Drawing {
       return filled([scene.requestLabel(digest) + scene.forgeryMark(digest)], Style(.newViewCell))
     case .wrongProposal(let digest)?:
       let name: String = digest.map(scene.requestLabel) ?? "none"
-      return filled([" ", ""].map { name + $0 + text(glyphs.rejected) }, Style(.alert))
+      return filled([" ", ""].map { name + $0 + text(glyphs.rejected) } + [name], Style(.alert))
     case .undecided?: return filled(["?"], Style(.missingCell))
     case nil: return filled([text(glyphs.empty)], Style(.freeCell))
     }
   }
 
-  private func name(_ digest: Digest) -> Span {
-    Span(scene.requestLabel(digest), Style(scene.requestColour(of: digest), .bold))
-  }
-
-  /// Returns the meanings of the marks in the cells of some sequence numbers.
-  func legend(for numbers: [SequenceNumber]) -> [[Span]] {
-    let entries: [ViewChangeTable.Entry] = table.viewChangeRows.flatMap { row in
-      numbers.compactMap { row.entries[$0] }
-    }
-    var legend: [[Span]] = []
-    let hasReport: Bool = entries.contains {
-      if case .preparedOrAccepted = $0 { true } else { false }
-    }
-    if hasReport, table.requestFates != nil {
-      let brackets: String = "\(text(glyphs.log.reportStart)) \(text(glyphs.log.reportEnd))"
-      legend.append([Span(brackets, Style(.focus)), Span(" reported as prepared", .muted)])
-    }
-    if entries.contains(where: { if case .prePrepared = $0 { true } else { false } }) {
-      legend.append([Span("(Q) reported as pre-prepared", .muted)])
-    }
-    guard !style.usesWords, !numbers.isEmpty else { return legend }
-    return legend
-      + states(at: numbers).map {
-        [cells.symbol(of: $0), Span(" " + formatter.name(of: $0), .muted)]
+  /// Returns the meanings of the marks that the cells have no room to spell out.
+  func legend(for columns: ViewChangeColumns, reportNoun: String) -> [[Span]] {
+    var (views, states): ([View], [LogCell.State]) = ([], [])
+    for (n, span) in columns.sequenceColumns {
+      let spellsPhases: Bool = logCells(width: span.count).spellsPhases
+      for row in table.viewChangeRows where world.supports(.certificates) {
+        let cell: LogCell = loggedCell(n, of: row)
+        guard case .preparedOrAccepted(let digest, let view?)? = row.entries[n] else {
+          if !spellsPhases { states.append(cell.state) }
+          continue
+        }
+        guard span.count < nameWidth + reportTexts(digest, in: view, logged: cell)[0].columns
+        else { continue }
+        views.append(view)
+        if cell.isBeyondPrepared, !table.isOverruled(n, in: row) { states.append(cell.state) }
       }
-  }
-
-  private func states(at numbers: [SequenceNumber]) -> [LogCell.State] {
-    guard let logs = table.requestFates?.oldLogs else {
-      return [.reached(Milestone.all(in: settings.protocol)[0]), .reached(.executed)]
+      if !world.supports(.certificates), !spellsPhases {
+        states += [.reached(Milestone.all(in: settings.protocol)[0]), .reached(.executed)]
+      }
     }
-    let states: [LogCell.State] = numbers.flatMap { n in
-      table.viewChangeRows.compactMap { logs[n]?.cells[$0.sender.index].beforeViewChange.state }
+    let reports: [[Span]] = views.prefix(1).map { view in
+      let isLong: Bool = columns.narrowestCellWidth >= nameWidth + " in view \(view.name)".columns
+      return [
+        Span(isLong ? "in view \(view.name)" : "\(view)", Style(.preparedCell)),
+        Span(" \(reportNoun) from that view", .muted),
+      ]
     }
-    return states.uniqued().filter { $0 != .unused }
+    return reports
+      + states.uniqued().filter { $0 != .unused }.map {
+        [logCells(width: 1).symbol(of: $0), Span(" " + formatter.name(of: $0), .muted)]
+      }
   }
 }
 
@@ -179,5 +218,11 @@ extension LogCell {
     default: break
     }
     return cell
+  }
+
+  fileprivate var isPrepared: Bool { state == .reached(.prepared) || isBeyondPrepared }
+
+  fileprivate var isBeyondPrepared: Bool {
+    [.reached(.committed), .reached(.executed), .tentative].contains(state)
   }
 }

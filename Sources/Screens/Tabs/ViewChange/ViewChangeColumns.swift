@@ -1,131 +1,119 @@
 internal import Evidence
 internal import PBFT
 
-/// How an entry of the view-change table names its phase, from the widest style to the narrowest.
-enum EntryStyle: CaseIterable {
-  /// `B pre-prepared`
-  case words
-  /// `B pre-prep.`
-  case shortWords
-  /// The symbol of the logs, below a heading such as `seq 5`.
-  case symbols
-  /// The symbol of the logs, below a heading such as `5`.
-  case narrowSymbols
-
-  var usesWords: Bool { self == .words || self == .shortWords }
-}
-
 /// The layout of the table of VIEW-CHANGE messages: which columns fit in a given width, and where
 /// they go.
 ///
-/// To save space, the layout narrows the sequence-number columns, shows delivery statuses as
-/// symbols instead of words, and hides the columns far from the selection. The new primary's column
-/// is always shown.
+/// The sequence numbers share the room to the left of a divider, and the deliveries that to its
+/// right. Each side first narrows its columns, and then hides those far from the selection.
 struct ViewChangeColumns {
   /// The horizontal ranges of the sender column and the checkpoint column.
   ///
   /// In VR, the checkpoint column shows the last view in which the sender operated normally.
   let senderColumnRange, checkpointColumnRange: Range<Int>
-  let sequenceColumns: [(n: SequenceNumber, span: Range<Int>)]
+  private(set) var sequenceColumns: [(n: SequenceNumber, span: Range<Int>)] = []
   /// The horizontal range that shows what each VIEW-CHANGE contains: the checkpoint column and the
   /// sequence-number columns.
   let contentColumnsRange: Range<Int>
+  /// The horizontal range to the right of the divider.
+  let deliveryRange: Range<Int>
   /// One column for each visible recipient, showing whether the messages have reached it.
-  let recipientColumns: [(column: ViewChangeTable.Column, span: Range<Int>)]
-  /// Whether the sequence-number columns have space for long labels, such as `seq 5` instead of
-  /// `5`.
-  var usesLongLabels: Bool { entryStyle != .narrowSymbols }
-  let entryStyle: EntryStyle
+  private(set) var recipientColumns: [(column: ViewChangeTable.Column, span: Range<Int>)] = []
   /// Whether there is space to show each delivery status as a word rather than a symbol.
   let showsDeliveryStatusAsText: Bool
-  let hiddenSequenceCount, hiddenRecipientCount: Int
+  /// The numbers of sequence numbers that are hidden to the left and to the right.
+  let hiddenSequenceCounts: (before: Int, after: Int)
 
   var dividerX: Int { contentColumnsRange.upperBound }
+  var narrowestCellWidth: Int { sequenceColumns.map(\.span.count).min() ?? .max }
 
-  /// The preferred width of each part of the table, excluding the gap after it.
-  struct PreferredWidths {
-    let senderColumnWidth, checkpointColumnWidth: Int
-    /// The width of a sequence-number column in each style.
-    let entryWidth: (EntryStyle) -> Int
-    /// The styles to choose from, widest first.
-    let entryStyles: [EntryStyle]
-    /// The preferred total width of the checkpoint and sequence-number columns, which leaves room
-    /// for text that spans them.
-    let contentColumnsWidth: Int
+  /// The widths of the parts of the table, excluding the gap after each.
+  struct Widths {
+    let sender, checkpoint: Int
+    let cell: ClosedRange<Int>
+    let statusSymbol: Int
+    /// The room for deliveries, however many columns they have; nil gives them what they need.
+    let deliveries: Int?
     /// The most columns that the sequence numbers may take, however wide the table is.
-    let maxSequenceAreaWidth: Int
-    let statusSymbolWidth: Int
+    let maxSequenceArea: Int
   }
 
   static let statusTextWidth: Int = 9
+  /// The room for a timer or another text that spans the contents of a row.
+  private static let minContentWidth: Int = 26
 
   init(
-    _ table: ViewChangeTable, recipients: [ViewChangeTable.Column], _ preferred: PreferredWidths,
-    width: Int, sequence: SequenceNumber?, column: ViewChangeTable.Column?
+    _ table: ViewChangeTable, recipients: [ViewChangeTable.Column], _ widths: Widths, width: Int,
+    sequence: SequenceNumber?, column: ViewChangeTable.Column?
   ) {
-    senderColumnRange = 0..<preferred.senderColumnWidth
-    let contentsStartX: Int = preferred.senderColumnWidth + 1
-    checkpointColumnRange = contentsStartX..<contentsStartX + preferred.checkpointColumnWidth
-    let sequenceColumnsX: Int =
-      preferred.checkpointColumnWidth == 0 ? contentsStartX : checkpointColumnRange.upperBound + 1
-    // The divider takes two columns, and the last column needs no gap after it.
-    let availableWidth: Int = width - sequenceColumnsX - 1
-    let (sequenceCount, recipientCount): (Int, Int) = (
-      table.sequences.count, recipients.count
-    )
-    func columnsFit(_ entry: Int, _ cell: Int, sequences: Int = table.sequences.count) -> Bool {
-      max(sequences * (entry + 1), 8) + recipientCount * (cell + 1) <= availableWidth
+    senderColumnRange = 0..<widths.sender
+    let contentsX: Int = widths.sender + 1
+    checkpointColumnRange = contentsX..<contentsX + widths.checkpoint
+    let sequencesX: Int = widths.checkpoint == 0 ? contentsX : checkpointColumnRange.upperBound + 1
+    let (count, minPitch): (Int, Int) = (table.sequences.count, widths.cell.lowerBound + 1)
+    // The divider takes two columns.
+    let room: Int = width - sequencesX - 2
+    let wordsWidth: Int = recipients.count * (Self.statusTextWidth + 1) - 1
+    let symbolsWidth: Int = recipients.count * (widths.statusSymbol + 1) - 1
+    let neededWidth: Int =
+      wordsWidth + max(min(count, 4) * (minPitch + 1), 8) <= room
+      ? wordsWidth : min(symbolsWidth, room - max(min(count, 3) * minPitch, 8))
+    let wantedArea: Int = max(
+      count * (widths.cell.upperBound + 1), Self.minContentWidth - (sequencesX - contentsX))
+    let area: Int = max(
+      min(room - (widths.deliveries ?? neededWidth), wantedArea, widths.maxSequenceArea), minPitch)
+    contentColumnsRange = contentsX..<sequencesX + area
+    deliveryRange = sequencesX + area + 2..<max(width, sequencesX + area + 2)
+    showsDeliveryStatusAsText = wordsWidth <= deliveryRange.count
+
+    let visibleCount: Int = min(count, area / minPitch)
+    let first: Int = ListViewport.startIndex(
+      centring: table.sequences.firstIndex { $0 == sequence } ?? count - 1, of: count,
+      in: visibleCount)
+    hiddenSequenceCounts = (first, count - visibleCount - first)
+    place(
+      table.sequences[first..<first + visibleCount], in: sequencesX..<dividerX, widths.cell,
+      narrowUpTo: table.requestFates?.latestCheckpoint ?? .zero)
+    place(
+      recipients, around: column,
+      width: showsDeliveryStatusAsText ? Self.statusTextWidth : widths.statusSymbol)
+  }
+
+  /// The columns that a checkpoint covers get only the room that the others leave.
+  private mutating func place(
+    _ sequences: ArraySlice<SequenceNumber>, in area: Range<Int>, _ limits: ClosedRange<Int>,
+    narrowUpTo checkpoint: SequenceNumber
+  ) {
+    func width(sharing room: Int, among count: Int) -> Int {
+      min(max(room / max(count, 1) - 1, limits.lowerBound), limits.upperBound)
     }
-    showsDeliveryStatusAsText = columnsFit(
-      preferred.entryWidth(.narrowSymbols), Self.statusTextWidth, sequences: min(sequenceCount, 4))
-    let recipientColumnWidth: Int =
-      showsDeliveryStatusAsText ? Self.statusTextWidth : preferred.statusSymbolWidth
-    entryStyle =
-      preferred.entryStyles.first { columnsFit(preferred.entryWidth($0), recipientColumnWidth) }
-      ?? .narrowSymbols
-    let sequenceColumnWidth: Int = preferred.entryWidth(entryStyle)
-    let minSequenceAreaWidth: Int = max(min(sequenceCount, 3) * (sequenceColumnWidth + 1), 8)
-    let visibleRecipientCount: Int = min(
-      recipientCount, max((availableWidth - minSequenceAreaWidth) / (recipientColumnWidth + 1), 2))
-    let remainingWidth: Int = max(
-      availableWidth - visibleRecipientCount * (recipientColumnWidth + 1), 0)
-    let roomForSequences: Int = min(remainingWidth, preferred.maxSequenceAreaWidth)
-    let visibleSequenceCount: Int = min(
-      sequenceCount, max(roomForSequences / (sequenceColumnWidth + 1), 1))
-    // Use wider gaps between columns if there is space.
-    let gap: Int =
-      entryStyle == .words && showsDeliveryStatusAsText
-        && columnsFit(sequenceColumnWidth + 2, recipientColumnWidth + 2) ? 3 : 1
-    let firstSequenceIndex: Int = ListViewport.startIndex(
-      centring: table.sequences.firstIndex { $0 == sequence } ?? sequenceCount - 1,
-      of: sequenceCount,
-      in: visibleSequenceCount)
-    sequenceColumns = table.sequences[
-      firstSequenceIndex..<firstSequenceIndex + visibleSequenceCount
-    ]
-    .enumerated().map { index, n in
-      let x: Int = sequenceColumnsX + index * (sequenceColumnWidth + gap)
-      return (n, x..<x + sequenceColumnWidth)
+    let coveredCount: Int = sequences.count { $0 <= checkpoint }
+    let openCount: Int = sequences.count - coveredCount
+    let openWidth: Int = width(
+      sharing: area.count - coveredCount * (limits.lowerBound + 1), among: openCount)
+    let coveredWidth: Int = width(
+      sharing: area.count - openCount * (openWidth + 1), among: coveredCount)
+    var x: Int = area.lowerBound
+    for n in sequences {
+      let end: Int = x + (n <= checkpoint ? coveredWidth : openWidth)
+      sequenceColumns.append((n, x..<end))
+      x = end + 1
     }
-    let sequenceAreaWidth: Int = max(
-      visibleSequenceCount * (sequenceColumnWidth + gap),
-      min(
-        preferred.contentColumnsWidth - (sequenceColumnsX - contentsStartX),
-        remainingWidth - visibleRecipientCount * (gap - 1)))
-    contentColumnsRange = contentsStartX..<sequenceColumnsX + sequenceAreaWidth
-    let scrollableColumns: [ViewChangeTable.Column] = Array(recipients.dropFirst())
-    let skippedColumnCount: Int = ListViewport.startIndex(
-      centring: scrollableColumns.firstIndex { $0 == column } ?? 0, of: scrollableColumns.count,
-      in: max(visibleRecipientCount - 1, 0))
-    recipientColumns =
-      (recipients.prefix(1)
-      + scrollableColumns.dropFirst(skippedColumnCount).prefix(max(visibleRecipientCount - 1, 0)))
-      .enumerated().map { index, column in
-        let x: Int = sequenceColumnsX + sequenceAreaWidth + 2 + index * (recipientColumnWidth + gap)
-        return (column, x..<x + recipientColumnWidth)
-      }
-    (hiddenSequenceCount, hiddenRecipientCount) = (
-      sequenceCount - visibleSequenceCount, recipientCount - visibleRecipientCount
-    )
+  }
+
+  /// The first recipient, which is the new primary, is always shown.
+  private mutating func place(
+    _ recipients: [ViewChangeTable.Column], around selected: ViewChangeTable.Column?, width: Int
+  ) {
+    let others: [ViewChangeTable.Column] = Array(recipients.dropFirst())
+    // The last column of symbols needs only the two columns of a replica's name.
+    let lastWidth: Int = showsDeliveryStatusAsText ? width : 2
+    let count: Int = min(others.count, max((deliveryRange.count - lastWidth) / (width + 1), 1))
+    let first: Int = ListViewport.startIndex(
+      centring: others.firstIndex { $0 == selected } ?? 0, of: others.count, in: count)
+    for (index, column) in (recipients.prefix(1) + others[first..<first + count]).enumerated() {
+      let x: Int = deliveryRange.lowerBound + index * (width + 1)
+      recipientColumns.append((column, x..<x + width))
+    }
   }
 }

@@ -5,16 +5,25 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The lines below the replicas' rows: the counts, the NEW-VIEW, the footer and the legend.
+/// The lines below the replicas' rows: the rules, the NEW-VIEW, the footer and the legend.
 extension ViewChangeGrid {
   /// With MACs, the new primary may hold VIEW-CHANGEs that it cannot count yet.
   var countLabel: String { scene.settings.usesMACs ? "counted" : "held" }
 
+  /// The rules have not decided a NEW-VIEW that is yet to be sent, or that is falsified.
+  var rulesLabel: String {
+    if table.newViewRows[0].status == .provisional { return "so far" }
+    return table.derivations.first?.isCorrect == false ? "V has" : "decided by"
+  }
+
   /// Returns the horizontal line between the VIEW-CHANGE rows and the NEW-VIEW rows.
   ///
-  /// The line includes `remark` and any counts of collected VIEW-CHANGEs, such as `2 of 3`.
+  /// The line includes `remark`, the rule that decides each column, and any counts of collected
+  /// VIEW-CHANGEs, such as `2 of 3`.
   func separator(remark: String) -> ViewChangeLine {
     let lineGlyphs: LineGlyphs = scene.glyphs.lightLines
+    let rules: [TextSegment] = ruleSegments
+    let remark: String = remark.isEmpty && !rules.isEmpty ? rulesLabel : remark
     let text: String = remark.isEmpty ? "" : Screens.text(lineGlyphs.horizontal) + " \(remark) "
     let voteCountSegments: [TextSegment] = columns.recipientColumns.compactMap { column, span in
       guard column.kind == table.deliveryColumns[0].kind,
@@ -39,7 +48,7 @@ extension ViewChangeGrid {
     }
     let availableWidth: Int = columns.dividerX - text.columns
     let label: String =
-      voteCountSegments.isEmpty
+      voteCountSegments.isEmpty || !rules.isEmpty
       ? ""
       : firstFitting(
         availableWidth - 1,
@@ -50,28 +59,43 @@ extension ViewChangeGrid {
       Span(text, .label), Span(horizontalLine, Style(.frame)), Span(label, .label),
       Span(Screens.text(lineGlyphs.teeLeft), Style(.frame)),
     ]
+    let gap: [TextSegment] = rules.prefix(1).map {
+      TextSegment(columns: $0.columns.lowerBound - 1..<$0.columns.lowerBound, spans: [" "])
+    }
     return ViewChangeLine(
-      [TextSegment(columns: 0..<columns.dividerX + 1, spans: spans)] + voteCountSegments)
+      [TextSegment(columns: 0..<columns.dividerX + 1, spans: spans)] + gap + rules
+        + voteCountSegments)
   }
 
-  /// The line that leads from the reports in each column to the NEW-VIEW's entry; only in PBFT.
-  var groundsLine: ViewChangeLine? {
-    guard table.hasBegun, !table.derivations.isEmpty, !table.sequences.isEmpty else { return nil }
-    let arrow: Span = Span(Screens.text(scene.glyphs.arrowDown) + " ", Style(.viewChange, .bold))
-    let segments: [TextSegment] = columns.sequenceColumns.compactMap { n, span in
+  /// Names the rule that leads from the reports in each column to the NEW-VIEW's entry.
+  ///
+  /// Neighbours that are too narrow for their common rule share one label.
+  var ruleSegments: [TextSegment] {
+    var groups: [(n: SequenceNumber, span: Range<Int>, texts: [String], isShared: Bool)] = []
+    for (n, span) in columns.sequenceColumns {
       let texts: [String] = captions.grounds(at: n)
-      guard !texts.isEmpty else { return nil }
-      let label: Span = Span(firstFitting(span.count - arrow.columns, texts))
-      let indent: Int = max(cells.width - arrow.columns - label.columns, 0) / 2
-      return TextSegment(
-        columns: span, spans: [Span.blank(indent), arrow, label], target: clickTarget(.sequence(n)))
+      if let last = groups.last, last.texts == texts, texts.first?.columns ?? 0 > span.count {
+        groups[groups.count - 1].span = last.span.lowerBound..<span.upperBound
+        groups[groups.count - 1].isShared = true
+      } else {
+        groups.append((n, span, texts, false))
+      }
     }
-    // The words say themselves what is counted.
-    let isCountedInWords: Bool = columns.entryStyle == .words
-    let label: String = isCountedInWords || segments.isEmpty ? "" : captions.reportNoun + "s"
-    return ViewChangeLine(
-      [TextSegment(columns: columns.senderColumnRange, spans: [Span(label, .muted)]), divider]
-        + segments)
+    groups.removeAll { $0.texts.isEmpty }
+    let arrow: Span = Span(Screens.text(scene.glyphs.arrowDown) + " ", Style(.viewChange, .bold))
+    let hasArrows: Bool = groups.allSatisfy {
+      !$0.isShared && $0.texts[0].columns + arrow.columns <= $0.span.count
+    }
+    return groups.map { n, span, texts, isShared in
+      let texts: [String] = (isShared ? ["each: " + texts[0]] : []) + texts
+      let spans: [Span] = (hasArrows ? [arrow] : []) + [Span(firstFitting(span.count, texts))]
+      let indent: Int = (span.count - spans.columns) / 2
+      // The blanks cover the line up to the next column.
+      return TextSegment(
+        columns: span.lowerBound..<span.upperBound + 1,
+        spans: [Span.blank(indent)] + spans + [Span.blank(span.count + 1 - indent - spans.columns)],
+        target: clickTarget(.sequence(n)))
+    }
   }
 
   func newViewLine(at index: Int) -> ViewChangeLine {
@@ -81,7 +105,7 @@ extension ViewChangeGrid {
     let label: TextSegment = TextSegment(
       columns: columns.senderColumnRange,
       spans: [Span(captions.name(ofResult: index), style)].highlighted(if: isHighlighted(row)))
-    let deliveryRange: Range<Int> = columns.dividerX + 2..<max(width, columns.dividerX + 2)
+    let deliveryRange: Range<Int> = columns.deliveryRange
     let notSentText: String = firstFitting(
       deliveryRange.count, (table.isAbandoned ? [] : ["not sent yet"]) + ["not sent"])
     let notSentNotice: [TextSegment] =
@@ -98,7 +122,24 @@ extension ViewChangeGrid {
     table.deliveryColumns.filter(table.newViewRows[0].hasSentMessage)
   }
 
-  private var listsCopiesOfNewView: Bool { omitsRecipients && !recipientsOfNewView.isEmpty }
+  /// In PBFT, the copies are listed in words below the NEW-VIEW unless the columns show them so.
+  private var listsCopiesOfNewView: Bool {
+    guard scene.world.supports(.certificates), table.newViewRows.count == 1 else { return false }
+    let showsAll: Bool =
+      columns.showsDeliveryStatusAsText && recipients.count == table.deliveryColumns.count
+    return !showsAll && !recipientsOfNewView.isEmpty
+  }
+
+  /// Whether every backup has entered the view, which the backups' check says too.
+  ///
+  /// A lesson keeps the list, because it may point at a copy.
+  var isFooterRedundant: Bool {
+    guard table.resumption != nil, listsCopiesOfNewView, !scene.isInLesson else { return false }
+    if case .delivery(.newView, _)? = selectedItem { return false }
+    return recipientsOfNewView.allSatisfy {
+      table.newViewRows[0].deliveries[$0]?.record.isReceivedAndAccepted == true
+    }
+  }
 
   /// Lists the copies of the NEW-VIEW, such as `R0: in flight`, as many around the selected one as fit.
   private func copiesOfNewView(from start: Int) -> [TextSegment] {
@@ -174,7 +215,7 @@ extension ViewChangeGrid {
     }.map {
       [Span("\(drawing.symbol(of: $0)) \(captions.statusLabel(for: $0))", .muted)]
     }.uniqued()
-    let logEntries: [[Span]] = cells.legend(for: columns.sequenceColumns.map(\.n))
+    let logEntries: [[Span]] = cells.legend(for: columns, reportNoun: captions.reportNoun)
     let entries: [[Span]] = logEntries.prefix(1) + deliveryEntries + logEntries.dropFirst()
     guard !entries.isEmpty else { return nil }
     let lines: [[Span]] = (1...entries.count).reversed().map {

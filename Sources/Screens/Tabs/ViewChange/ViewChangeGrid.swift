@@ -8,8 +8,8 @@ internal import Simulation
 /// Builds the lines of a view-change table for a given screen width.
 ///
 /// The rows for the replicas' VIEW-CHANGEs come first, then a separator, then the rows for the
-/// NEW-VIEW.
-struct ViewChangeGrid {
+/// NEW-VIEW. It is a class because copies of its large properties would overflow a small stack.
+final class ViewChangeGrid {
   typealias TextSegment = ViewChangeLine.TextSegment
   typealias Row = ViewChangeTable.Row
 
@@ -21,48 +21,38 @@ struct ViewChangeGrid {
   let width: Int
   let columns: ViewChangeColumns
   let cells: ViewChangeCells
-  /// Whether some backups have no column, so that the copies of the NEW-VIEW are listed below it.
-  let omitsRecipients: Bool
+  /// The recipients that have a column, unless it is scrolled out of sight.
+  let recipients: [ViewChangeTable.Column]
+
+  /// The width of a label such as `R1 ★◆ timed out`, so that a change of status moves no column.
+  private static let usualSenderWidth: Int = 16
 
   init(
     _ drawing: ViewChangeDrawing, _ table: ViewChangeTable, _ captions: ViewChangeCaptions,
     selectedItem: ViewChangeItem?, recipients: [ViewChangeTable.Column], width: Int,
-    entryStyles: [EntryStyle] = EntryStyle.allCases, maxSequenceAreaWidth: Int = .max
+    maxSequenceAreaWidth: Int = .max
   ) {
-    (self.drawing, self.table, self.captions, self.selectedItem, self.width) = (
-      drawing, table, captions, selectedItem, width
-    )
-    omitsRecipients = recipients.count < table.deliveryColumns.count
-    var knownWidths: [EntryStyle: Int] = [:]
-    func entryWidth(_ style: EntryStyle) -> Int {
-      if let known = knownWidths[style] { return known }
-      let headingWidth: Int =
-        table.sequences.last.map {
-          style == .narrowSymbols ? "\($0.number)".columns : $0.label.columns
-        } ?? 0
-      let cells: ViewChangeCells = ViewChangeCells(table, style: style, drawing.scene)
-      // Only what a message reports can make an entry wider than its cell.
-      let reportWidths: [Int] = table.rows.flatMap { row in
-        table.sequences.filter { row.entries[$0] != nil }.map { cells.entry($0, of: row).columns }
-      }
-      let width: Int = reportWidths.reduce(max(headingWidth, cells.width), max)
-      knownWidths[style] = width
-      return width
-    }
+    self.drawing = drawing
+    self.table = table
+    self.captions = captions
+    (self.selectedItem, self.width, self.recipients) = (selectedItem, width, recipients)
+    let cells: ViewChangeCells = ViewChangeCells(table, drawing.scene)
+    self.cells = cells
+    let isPBFT: Bool = drawing.world.supports(.certificates)
     let labelWidths: [Int] = table.viewChangeRows.map {
       drawing.rowName($0, in: table).columns + 1 + captions.statusLabel(for: $0).columns
     }
-    let senderColumnTexts: [String] =
-      captions.senderHeading + table.newViewRows.indices.map(captions.name) + ["R0 timed out  "]
-    let preferredWidths: ViewChangeColumns.PreferredWidths = ViewChangeColumns.PreferredWidths(
-      senderColumnWidth: (labelWidths + senderColumnTexts.map(\.columns)).max() ?? 0,
-      checkpointColumnWidth: drawing.showsCheckpoints(in: table)
+    let widths: ViewChangeColumns.Widths = ViewChangeColumns.Widths(
+      sender: (labelWidths + captions.senderHeading.map(\.columns)).reduce(
+        isPBFT ? Self.usualSenderWidth : "R0 ★ timed out".columns, max),
+      checkpoint: drawing.showsCheckpoints(in: table)
         ? captions.checkpointOrViewHeading.map(\.columns).max() ?? 0 : 0,
-      entryWidth: entryWidth, entryStyles: entryStyles,
-      contentColumnsWidth: 26, maxSequenceAreaWidth: maxSequenceAreaWidth,
-      statusSymbolWidth: (recipients.count > 8 || width < 56)
-        && table.members.count <= 10
-        ? 2 : 3)
+      cell: cells.widthLimits,
+      statusSymbol: (recipients.count > 8 || width < 56) && table.members.count <= 10 ? 2 : 3,
+      // A backup's column comes and goes, and must not move the sequence numbers.
+      deliveries: isPBFT && !drawing.display.showsDetails
+        ? max(width / 5 - 1, ViewChangeColumns.statusTextWidth + 1) : nil,
+      maxSequenceArea: maxSequenceAreaWidth)
     // Scroll to the selected sequence number. With no selection, scroll to the lowest disputed one,
     // such as one for which the VIEW-CHANGEs conflict.
     let sequenceToShow: SequenceNumber? =
@@ -72,97 +62,20 @@ struct ViewChangeGrid {
     let selectedColumn: ViewChangeTable.Column? =
       if case .delivery(_, let column) = selectedItem { column } else { nil }
     columns = ViewChangeColumns(
-      table, recipients: recipients, preferredWidths, width: width, sequence: sequenceToShow,
+      table, recipients: recipients, widths, width: width, sequence: sequenceToShow,
       column: selectedColumn)
-    cells = ViewChangeCells(table, style: columns.entryStyle, drawing.scene)
   }
 
-  private var headingStyle: Style { Style(.label, .bold) }
   var divider: TextSegment {
-    TextSegment(
-      columns: columns.dividerX..<columns.dividerX + 1,
-      spans: [Span(Screens.text(scene.glyphs.lightLines.vertical), Style(.frame))])
+    let line: Span = Span(Screens.text(scene.glyphs.lightLines.vertical), Style(.frame))
+    return TextSegment(
+      columns: columns.dividerX..<columns.dividerX + 1, spans: [line], filler: [line])
   }
   var sequenceColumnsRange: Range<Int> {
     let start: Int =
       columns.checkpointColumnRange.isEmpty
       ? columns.checkpointColumnRange.lowerBound : columns.checkpointColumnRange.upperBound + 1
     return min(start, columns.dividerX)..<columns.dividerX
-  }
-
-  /// The two lines of column headings at the top of the table.
-  var headings: [ViewChangeLine] {
-    var lines: [ViewChangeLine] = (0..<2).map { index in
-      ViewChangeLine(
-        [
-          TextSegment(
-            columns: columns.senderColumnRange,
-            spans: [Span(captions.senderHeading[index], headingStyle)]
-          ),
-          divider,
-        ]
-          + captions.checkpointOrViewHeading.dropFirst(index).prefix(1).map {
-            TextSegment(columns: columns.checkpointColumnRange, spans: [Span($0, headingStyle)])
-          })
-    }
-    let hiddenCountSuffixes: [String] =
-      columns.hiddenSequenceCount == 0
-      ? [""] : [", \(columns.hiddenSequenceCount) more", " +\(columns.hiddenSequenceCount)"]
-    let titles: [String] = captions.sequenceColumnsHeading(namesSequences: !columns.usesLongLabels)
-      .flatMap { title in hiddenCountSuffixes.map { title + $0 } }
-    lines[0].segments.append(
-      TextSegment(
-        columns: sequenceColumnsRange,
-        spans: [Span(firstFitting(sequenceColumnsRange.count - 1, titles + [""]), headingStyle)]))
-    for kind in table.deliveryColumns.map(\.kind).uniqued() {
-      let columnRanges: [Range<Int>] = columns.recipientColumns.filter { $0.column.kind == kind }
-        .map(
-          \.span)
-      guard let firstRange = columnRanges.first, let lastRange = columnRanges.last else { continue }
-      let isRightmostHeading: Bool = kind == columns.recipientColumns.last?.column.kind
-      let headingRange: Range<Int> =
-        firstRange
-        .lowerBound..<(isRightmostHeading ? max(width, lastRange.upperBound) : lastRange.upperBound)
-      let hiddenCount: Int = isRightmostHeading ? columns.hiddenRecipientCount : 0
-      let titles: [String] =
-        hiddenCount == 0
-        ? captions.deliveryHeading(kind)
-        : captions.deliveryHeading(kind).map { "\($0) (\(hiddenCount) more)" } + [
-          "\(hiddenCount) more", "+\(hiddenCount)",
-        ]
-      lines[0].segments.append(
-        TextSegment(
-          columns: headingRange,
-          spans: [Span(firstFitting(headingRange.count, titles + [""]), headingStyle)]))
-    }
-    lines[1].segments += columns.sequenceColumns.map { n, span in
-      let heading: Span = heading(of: n)
-      return TextSegment(
-        columns: span, spans: heading.columns < span.count ? [" ", heading] : [heading],
-        target: clickTarget(.sequence(n)), isSelected: selectedItem == .sequence(n))
-    }
-    lines[1].segments += columns.recipientColumns.map { column, span in
-      let id: ReplicaID = column.recipient
-      let statusSymbols: String = drawing.statusSymbols(of: id, in: table).joined()
-      let name: String = firstFitting(
-        span.count,
-        (columns.showsDeliveryStatusAsText ? ["to \(id) \(statusSymbols)"] : []) + [
-          "\(id)\(statusSymbols)", "\(id)",
-        ])
-      return TextSegment(
-        columns: span,
-        spans: [Span(name, id == table.primary ? Style(.leader, .bold) : headingStyle)])
-    }
-    return lines
-  }
-
-  private func heading(of n: SequenceNumber) -> Span {
-    let label: String = columns.usesLongLabels ? n.label : "\(n.number)"
-    guard table.requestFates?.oldLogs[n]?.disagreement != nil else {
-      return Span(label, headingStyle)
-    }
-    let marked: String = label + Screens.text(scene.glyphs.notEqualSign)
-    return Span(firstFitting(cells.width, [marked, label]), Style(.alert))
   }
 
   func clickTarget(_ item: ViewChangeItem) -> ClickTarget {
@@ -223,9 +136,8 @@ struct ViewChangeGrid {
       [TextSegment(columns: range, spans: timerSpans(row, width: range.count))]
     }
     if table.requestFates != nil, !table.sequences.isEmpty {
-      let start: Int = columns.dividerX + 2
       return sequenceCells(of: row)
-        + (row.deliveries.isEmpty ? timer(in: start..<max(width, start)) : [])
+        + (row.deliveries.isEmpty ? timer(in: columns.deliveryRange) : [])
     }
     let showsTimer: Bool =
       scene.viewChangeTimer(of: row.sender) != nil
@@ -237,11 +149,21 @@ struct ViewChangeGrid {
   }
 
   private func sequenceCells(of row: Row) -> [TextSegment] {
+    boxes { n, width in
+      let isSelected: Bool = selectedItem == .sequence(n) && row.id == .newView(0)
+      let isPointedAt: Bool = isHighlighted(.sequence(n), in: row)
+      return cells.entry(
+        n, of: row, width: width, marker: isPointedAt ? .pointer : isSelected ? .selection : nil)
+    }
+  }
+
+  /// Returns a cell for each visible sequence number, given the number and the cell's width.
+  func boxes(_ box: (SequenceNumber, Int) -> ViewChangeCells.Box) -> [TextSegment] {
     columns.sequenceColumns.map { n, span in
-      TextSegment(
-        columns: span,
-        spans: cells.entry(n, of: row, isPointedAt: isHighlighted(.sequence(n), in: row)),
-        target: clickTarget(.sequence(n)))
+      let box: ViewChangeCells.Box = box(n, span.count)
+      return TextSegment(
+        columns: span, spans: box.spans, target: clickTarget(.sequence(n)),
+        filler: [Span.blank(span.count, box.fill)])
     }
   }
 
@@ -273,8 +195,10 @@ struct ViewChangeGrid {
   }
 
   func messageContentCells(of row: Row) -> [TextSegment] {
+    // Unlike X, the set O has no checkpoint.
+    let isSetO: Bool = if case .newView = row.id { !scene.settings.usesMACs } else { false }
     let checkpointOrViewText: String =
-      row.checkpoint.map { "\($0.number)" } ?? row.lastNormalView?.name ?? ""
+      row.checkpoint.map { isSetO ? "" : "\($0.number)" } ?? row.lastNormalView?.name ?? ""
     // A PROMISE leaves out what the candidate has already executed.
     let emptyText: String =
       scene.settings.protocol.hasBallots

@@ -5,57 +5,6 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// A selectable item of the view-change table: a message delivery or a sequence number.
-enum ViewChangeItem: Hashable, Sendable {
-  case delivery(ViewChangeTable.RowID, ViewChangeTable.Column)
-  case sequence(SequenceNumber)
-}
-
-extension ViewChangeTable {
-  /// The items that the user can select.
-  var items: [ViewChangeItem] { items(from: members[0]) }
-
-  /// Returns the items in navigation order: undelivered messages, sequence numbers, other messages.
-  func items(from replica: ReplicaID) -> [ViewChangeItem] {
-    let all: [(item: ViewChangeItem, isPending: Bool)] = messages(from: replica)
-    return all.filter(\.isPending).map(\.item) + sequences.map(ViewChangeItem.sequence)
-      + all.filter { !$0.isPending }.map(\.item)
-  }
-
-  /// Returns the cells of the NEW-VIEW, and then those of the VIEW-CHANGEs column by column.
-  ///
-  /// The NEW-VIEW's row starts at the copy for `replica`, and each column at the message from it.
-  fileprivate func messages(from replica: ReplicaID) -> [(item: ViewChangeItem, isPending: Bool)] {
-    let groups: [(rows: [Row], columns: [Column])] = [
-      (newViewRows, deliveryColumns.rotated { $0.recipient == replica }),
-      (viewChangeRows.rotated { $0.sender == replica }, deliveryColumns),
-    ]
-    return groups.flatMap { rows, columns in
-      columns.flatMap { column in
-        rows.filter { $0.hasSentMessage(in: column) }.map { row in
-          let isPending: Bool? = row.deliveries[column].map {
-            $0.record.status.isPending || $0.needsAcknowledgement
-          }
-          return (.delivery(row.id, column), isPending == true)
-        }
-      }
-    }
-  }
-}
-
-extension Array {
-  fileprivate func rotated(toStartAt isFirst: (Element) -> Bool) -> [Element] {
-    let index: Int = firstIndex(where: isFirst) ?? 0
-    return Array(self[index...] + self[..<index])
-  }
-}
-
-extension ViewChangeTable.Row {
-  func hasSentMessage(in column: ViewChangeTable.Column) -> Bool {
-    deliveries[column].map { ![.unsent, .own].contains($0.record.status) } ?? false
-  }
-}
-
 enum ViewChangeAction: TabAction {
   /// Selects the next or previous item.
   case move(Int)
@@ -67,8 +16,10 @@ enum ViewChangeAction: TabAction {
   /// Shows the next view change, wrapping around after the last.
   case showNextViewChange
   case show(View)
-  /// Opens a window that describes the selected item and then the rest of the view change.
+  /// Opens a window that describes a view change of VR or Multi-Paxos.
   case showDetails
+  /// Gives the commands with which a replica lies in a message, and says what they do.
+  case alter([Command], words: String)
   /// Starts the view with other VIEW-CHANGEs, which give a request the other fate.
   case playOtherChoice
 
@@ -82,29 +33,13 @@ enum ViewChangeAction: TabAction {
     case .show(let view): tab.show(view, in: context.scene)
     case .playOtherChoice: tab.playOtherChoice(in: table, &context)
     case .showDetails: tab.showDetails(of: table, &context)
+    case .alter(let commands, let words):
+      context.request(.applyAndClose(commands), .showNotice(words))
     }
   }
 }
 
 extension ViewChangeTab {
-  /// Returns the table to display.
-  ///
-  /// While a lesson asks the user to predict the NEW-VIEW's proposals, the table hides them.
-  func table(in scene: Scene) -> ViewChangeTable {
-    var table: ViewChangeTable = ViewChangeTable(
-      of: view, viewChangeEvents.pastEvents(of: scene.history), in: scene.world)
-    if !scene.isInLesson { table.moveRepeatedSendersToEnd() }
-    let history: History = scene.history
-    let cached: RequestFates? = cachedFates.flatMap {
-      $0.branchID == history.branches[history.branch].id && $0.steps.contains(history.step)
-        && $0.value.view == table.view ? $0.value : nil
-    }
-    if let fates = cached ?? RequestFates(for: table, in: history) { table.add(fates) }
-    let hidesProposals: Bool =
-      scene.activeQuiz.map { !$0.isRevealed && $0.question.answerKind == .proposals } ?? false
-    return hidesProposals ? table.withoutProposals : table
-  }
-
   /// The selected item, if the table still has it.
   func selectedItem(in table: ViewChangeTable) -> ViewChangeItem? {
     tableSelection.flatMap {
@@ -112,9 +47,24 @@ extension ViewChangeTab {
     }
   }
 
+  /// Returns the row of the message that the selection stands for.
+  ///
+  /// A replica stands for its latest message, and anything without a message for the NEW-VIEW.
+  func selectedRow(in table: ViewChangeTable, _ scene: Scene) -> ViewChangeTable.Row? {
+    let newView: ViewChangeTable.Row? = table.newViewRows.first { $0.message != nil }
+    switch selectedItem(in: table) {
+    case .delivery(let id, _): return table.rows.first { $0.id == id }
+    case .sequence, .resumption: return newView
+    case nil where newView?.sender == scene.replica: return newView
+    case nil:
+      return table.viewChangeRows.last { $0.sender == scene.replica && $0.message != nil }
+        ?? newView
+    }
+  }
+
   mutating func choose(_ item: ViewChangeItem?, in table: ViewChangeTable) {
     (self.tableSelection, selectedItemViewNumber) = (item, table.view)
-    movesOn = table.messages(from: table.members[0]).contains { $0.item == item && $0.isPending }
+    movesOn = table.steps(from: table.members[0]).contains { $0.item == item && $0.isPending }
   }
 
   fileprivate mutating func move(
@@ -137,35 +87,23 @@ extension ViewChangeTab {
     choose(items[(currentIndex + distance + items.count) % items.count], in: table)
   }
 
-  /// Moves on from a message that has been dealt with, to a NEW-VIEW or else within the same column.
+  /// Moves on from a message that has been dealt with, to the next one that the view change needs.
+  ///
+  /// That is a NEW-VIEW, then the resumed requests, and then a VIEW-CHANGE within the same column.
   mutating func selectNextUndelivered(in table: ViewChangeTable, from replica: ReplicaID) {
-    let all: [(item: ViewChangeItem, isPending: Bool)] = table.messages(from: replica)
-    let pending: [ViewChangeItem] = all.rotated { $0.item == tableSelection }.filter(\.isPending)
-      .map(\.item)
-    movesOn = !pending.isEmpty
-    guard movesOn, pending[0] != tableSelection else { return }
+    let pending: [ViewChangeItem] = table.steps(from: replica).rotated { $0.item == tableSelection }
+      .filter(\.isPending).map(\.item)
+    if let tableSelection, pending.first == tableSelection { return }
     func urgency(_ item: ViewChangeItem) -> Int {
       switch (item, tableSelection) {
       case (.delivery(.newView, _), _): 0
-      case (.delivery(_, let column), .delivery(_, let previous)) where column == previous: 1
-      default: 2
+      case (.resumption, _): 1
+      case (.delivery(_, let column), .delivery(_, let previous)) where column == previous: 2
+      default: 3
       }
     }
-    choose(pending.min { urgency($0) < urgency($1) }, in: table)
-  }
-
-  /// With MACs, delivering a VIEW-CHANGE that the new primary already has brings it the ACKs.
-  func acknowledgementActions(in scene: Scene) -> [OfferedAction] {
-    guard scene.settings.usesMACs, !scene.isInGradedExercise,
-      case .delivery(let id, let column)? = tableSelection, case let table = table(in: scene),
-      let row = table.rows.first(where: { $0.id == id }),
-      row.deliveries[column]?.needsAcknowledgement == true,
-      let commands = scene.world.commandsToAcknowledge(viewChangeOf: row.sender, for: table.view)
-    else { return [] }
-    return [
-      OfferedAction(
-        action: .deliver, title: "Deliver its ACKs", hint: "deliver ACKs", commands: commands)
-    ]
+    let next: ViewChangeItem? = pending.min { urgency($0) < urgency($1) }
+    choose(next ?? (table.showsResumption ? .resumption : tableSelection), in: table)
   }
 
   fileprivate mutating func moveHorizontally(
@@ -216,10 +154,8 @@ extension ViewChangeTab {
     let captions: ViewChangeCaptions = ViewChangeDrawing(scene: context.scene, tab: self).captions(
       of: table)
     let lines: [String] =
-      switch selectedItem(in: table) {
-      case .delivery(let row, _): captions.details(of: row)
-      case .sequence(let n): captions.details(of: n)
-      case nil: captions.details(of: context.cursor.replica)
+      if case .delivery(let row, _)? = selectedItem(in: table) { captions.details(of: row) } else {
+        []
       }
     // The tab has room for only some of its notes.
     let notes: [String] = captions.notes(selecting: nil).map { $0.wordings[0] }

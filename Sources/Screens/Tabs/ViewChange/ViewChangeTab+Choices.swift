@@ -40,7 +40,7 @@ extension ViewChangeTab {
   func choiceActions(in scene: Scene) -> [OfferedAction] {
     guard let fate = otherChoice?.fate else { return [] }
     let title: String =
-      "Play a choice that \(fate.survives ? "drops" : "keeps") \(scene.formatter.name(of: fate.digest))"
+      "Play a choice of VIEW-CHANGEs that \(fate.survives ? "drops" : "keeps") \(scene.formatter.name(of: fate.digest))"
     return [OfferedAction(action: .onTab(ViewChangeAction.playOtherChoice), title: title)]
   }
 

@@ -10,10 +10,12 @@ extension ViewChangeDrawing {
   /// The table keeps rows for all its optional lines, so that the diagram stays in place.
   func diagramRowCount(below table: ViewChangeTable, in region: Region) -> Int {
     guard display.isLarge else { return 0 }
-    // The title, the stage, two headings, the separator, the grounds, the footer, the legend, a gap.
-    let fixedRows: Int = 9
+    let rowSize: LogRowSize = ViewChangePage.rowSize(of: table, rows: region.rows, in: world)
+    // VR and Multi-Paxos have no check, tuple or resumed requests.
     let sentenceRows: Int = scene.showsEvents || tab.tableSelection != nil ? 4 : 0
-    let rows: Int = region.rows - table.rows.count - fixedRows - sentenceRows
+    let otherRows: Int =
+      world.supports(.certificates) ? ViewChangePage.rowsBesideReplicas : 9 + sentenceRows
+    let rows: Int = region.rows - rowSize.gridRows(logCount: table.viewChangeRows.count) - otherRows
     return rows > 2 * scene.totalReplicaCount ? rows : 0
   }
 

@@ -29,6 +29,22 @@ extension ViewChangeDrawing {
     return symbolsText.isEmpty ? [] : [symbolsText]
   }
 
+  /// Returns the selected VIEW-CHANGE or NEW-VIEW in the paper's notation, one set to a line.
+  ///
+  /// A stop or an outcome has a text of its own, and gets a tuple only if the user selects one.
+  func tupleLines(of table: ViewChangeTable, width: Int) -> [[Span]] {
+    guard scene.showsEvents || tab.tableSelection != nil,
+      let message = tab.selectedRow(in: table, scene)?.message
+    else { return [] }
+    let versions: [[[MessageTuple.Piece]]] = MessageTuple.Limits.all.map {
+      MessageTuple(formatter, symbols: scene.tupleSymbols, limits: $0).lines(of: message)
+    }
+    return versions[0].indices.map { index in
+      let style: Style = index == 0 ? scene.style(message).bold : .plain
+      return firstFitting(width, versions.map { scene.spans(of: $0[index], in: style) })
+    }
+  }
+
   /// Returns the symbol for a delivery; a tick is left to mean that a request was executed.
   func symbol(of delivery: ViewChangeTable.Delivery) -> String {
     if delivery.laterView != nil { return text(glyphs.delivery.rightReorderingMark) }

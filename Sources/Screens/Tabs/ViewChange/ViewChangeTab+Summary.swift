@@ -11,12 +11,10 @@ extension ViewChangeTab {
     let drawing: ViewChangeDrawing = ViewChangeDrawing(scene: scene, tab: self)
     let table: ViewChangeTable = table(in: scene)
     let captions: ViewChangeCaptions = drawing.captions(of: table)
-    // Of a long list of sequence numbers, show as many as fit a phone, under short headings.
-    let isLong: Bool = table.sequences.count > 8
+    // Of a long list of sequence numbers, show as many as fit a phone.
     let grid: ViewChangeGrid = ViewChangeGrid(
       drawing, table, captions, selectedItem: nil, recipients: table.deliveryColumns, width: 400,
-      entryStyles: isLong ? [.narrowSymbols] : [.symbols, .narrowSymbols],
-      maxSequenceAreaWidth: isLong ? 36 : .max)
+      maxSequenceAreaWidth: drawing.showsCheckpoints(in: table) ? 35 : 45)
     let columns: ViewChangeColumns = grid.columns
     let senders: [ViewChangeLine] = table.viewChangeRows.map(grid.viewChangeLine(for:))
     let newViews: [ViewChangeLine] =
@@ -24,6 +22,17 @@ extension ViewChangeTab {
     var counts: ViewChangeLine = grid.separator(remark: "")
     counts.segments[0] = ViewChangeLine.TextSegment(
       columns: columns.senderColumnRange, spans: [Span(grid.countLabel, .label)])
+    let rulesLabel = ViewChangeLine.TextSegment(
+      columns: columns.senderColumnRange, spans: [Span(grid.rulesLabel, .label)])
+    let rules: [ViewChangeLine] =
+      grid.ruleSegments.isEmpty ? [] : [ViewChangeLine([rulesLabel] + grid.ruleSegments)]
+    let hiddenCount: Int = table.sequences.count - columns.sequenceColumns.count
+    let omission: [Span]? =
+      hiddenCount == 0 ? nil : [Span("The table leaves out \(pluralised(hiddenCount, "column")).")]
+    let isChecked: Bool = table.newViewRows.contains { $0.check != nil }
+    let backups: [ViewChangeLine] = [
+      (isChecked ? grid.checkedNewViewIndex : nil).map(grid.checkLine(at:)), grid.resumptionLine,
+    ].compactMap(\.self)
     func summaryGrid(_ lines: [ViewChangeLine], _ ranges: [Range<Int>]) -> TabSummary.Grid {
       let starts: [Int] = ([columns.senderColumnRange] + ranges).filter { !$0.isEmpty }.map(
         \.lowerBound
@@ -33,7 +42,7 @@ extension ViewChangeTab {
         rows: lines.map { $0.cells(startingAt: starts) })
     }
     // A highlighted row is highlighted in the first table only.
-    let deliveryLines: [ViewChangeLine] = (senders + [counts] + newViews).map { line in
+    let deliveryLines: [ViewChangeLine] = (senders + [counts] + newViews + backups).map { line in
       let name: ViewChangeLine.TextSegment = line.segments[0]
       return ViewChangeLine(
         [
@@ -45,11 +54,11 @@ extension ViewChangeTab {
     }
     return TabSummary(
       titleLines: [
-        drawing.title(captions, width: 100), drawing.stageLine(table, captions),
+        drawing.title(captions, width: 100), drawing.stageLine(table, captions, width: 100),
       ],
       grids: [
         summaryGrid(
-          senders + [grid.groundsLine].compactMap(\.self) + newViews,
+          senders + rules + newViews.dropLast() + backups,
           [columns.checkpointColumnRange, grid.sequenceColumnsRange]
             + columns.sequenceColumns.map(\.span)),
         summaryGrid(deliveryLines, columns.recipientColumns.map(\.span)),
@@ -57,7 +66,7 @@ extension ViewChangeTab {
       notes: captions.notes(selecting: nil).filter { $0.importance <= .rejection }.map {
         $0.wordings[0]
       }
-      .map { [Span($0)] } + [grid.legend].compactMap(\.self))
+      .map { [Span($0)] } + [grid.legend, omission].compactMap(\.self))
   }
 }
 

@@ -17,8 +17,11 @@ struct ViewChangeTab: TabDefinition {
   var selectedItemViewNumber: View?
   /// The view-change events found so far on the current branch.
   var viewChangeEvents: EventArchive = EventArchive(of: .viewChanges)
-  /// The fates that were last computed, with the steps of the branch at which they hold.
-  var cachedFates: (branchID: Int, steps: ClosedRange<Int>, value: RequestFates)?
+  /// The table after the latest input, which the frame and the footer ask for several times.
+  @CopyOnWrite var cachedTable: (position: HistoryPosition, view: View?, value: ViewChangeTable)?
+  /// The fates that were last computed, with the steps and the NEW-VIEWs for which they hold.
+  var cachedFates:
+    (branchID: Int, steps: ClosedRange<Int>, newViews: [Message?], value: RequestFates)?
   /// The choices of VIEW-CHANGEs that were last computed.
   @CopyOnWrite var cachedChoices: ViewChangeChoices?
   /// The choice that the actions menu offers to play.
@@ -51,12 +54,24 @@ struct ViewChangeTab: TabDefinition {
       "show the next view change; after the last, return to the first", rank: 22),
   ]
 
+  static func legend(_ scene: Scene) -> [LegendSection] {
+    guard scene.world.supports(.certificates) else { return [] }
+    let lines: [(Span, String)] = [
+      (Span("A v0", Style(.preparedCell)), "the VIEW-CHANGE reports A as prepared in view 0"),
+      (Span("faint", ViewChangeCells.faint), "such a report has no say in the NEW-VIEW"),
+    ]
+    return [LegendSection(title: "Symbols on the View change tab", lines: lines)]
+  }
+
   func selection(in scene: Scene) -> SelectedItem {
     guard tableSelection != nil else { return .replica(scene.replica) }
     let table: ViewChangeTable = table(in: scene)
     switch selectedItem(in: table) {
     case nil: return .replica(scene.replica)
     case .sequence(let n): return .other(name: n.label)
+    case .resumption where table.resumption?.isComplete == true:
+      return .other(name: "the finished view change")
+    case .resumption: return .other(name: "the log in view \(table.view.name)")
     case .delivery(let id, let column):
       guard let row = table.rows.first(where: { $0.id == id }),
         let delivery = row.deliveries[column]
@@ -79,9 +94,9 @@ struct ViewChangeTab: TabDefinition {
   mutating func showLatestViewChange() { (view, tableSelection, movesOn) = (nil, nil, true) }
 
   func actions(in scene: Scene) -> [OfferedAction] {
-    acknowledgementActions(in: scene) + [
-      OfferedAction(action: .onTab(ViewChangeAction.showDetails), title: "Show details")
-    ] + choiceActions(in: scene)
+    let table: ViewChangeTable = table(in: scene)
+    return deliveryActions(in: table, scene) + inspectionActions(in: table, scene)
+      + alterationActions(in: table, scene) + choiceActions(in: scene)
       + (tableSelection == nil && scene.world.supports(.certificates)
         && scene.world.highestViews.requested == View(0)
         && !scene.isInLesson ? [.endViewAction] : [])
@@ -93,17 +108,20 @@ struct ViewChangeTab: TabDefinition {
   }
 
   mutating func refresh(_ context: inout ActionContext) {
-    otherChoice = nil
+    (otherChoice, cachedTable) = (nil, nil)
     guard context.scene.tab == .viewChange else { return }
     viewChangeEvents.follow(context.history, atMost: HistoryLookupCache.historyChunksPerUpdate)
     context.lastScannedStep = viewChangeEvents.lastVisitedStep(of: context.history)
-    let (table, history): (ViewChangeTable, History) = (table(in: context.scene), context.history)
+    let history: History = context.history
+    cachedTable = (history.position, view, wholeTable(in: context.scene))
+    let table: ViewChangeTable = table(in: context.scene)
     if tableSelection != nil, selectedItem(in: table) == nil { clearSelection() }
     guard viewChangeEvents.lastVisitedStep(of: history) >= history.step else { return }
     cachedFates = table.requestFates.map { fates in
       (
         history.branches[history.branch].id,
-        fates.finalStep.map { $0...Int.max } ?? history.step...history.step, fates
+        fates.finalStep.map { $0...Int.max } ?? history.step...history.step,
+        table.newViewRows.map(\.message), fates
       )
     }
     if movesOn { selectNextUndelivered(in: table, from: context.cursor.replica) }

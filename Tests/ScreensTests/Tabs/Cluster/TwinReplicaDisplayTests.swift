@@ -165,7 +165,7 @@ import Testing
       driver.press(.character("V"))
       driver.model.tabs[ViewChangeTab.self].view = View(1)
       let names = rejectingReplicas.sorted().joinedAsList()
-      #expect(driver.render(160, 45).text.contains("rejected by \(names)"), "step \(step)")
+      #expect(driver.viewChangeDetails.contains("rejected by \(names)"), "step \(step)")
     }
     #expect(rejectingReplicas.count == 3)
   }

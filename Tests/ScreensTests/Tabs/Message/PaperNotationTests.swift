@@ -23,7 +23,7 @@ import Testing
 
   @Test func `a PRE-PREPARE has its tuple and the four conditions of section 4.2`() throws {
     var driver = try ScreenDriver("")
-    driver.pressKeys("right right M")
+    driver.pressKeys("right right down M")
     driver.expect("R3 would accept it now (section 4.2, rule one-pre-prepare):")
     driver.press(.up)
     driver.expect(
@@ -55,9 +55,9 @@ import Testing
       ("auth=macs", [], "COMMIT", "⟨COMMIT, v=0, n=1, i=R3⟩ for A"),
       (
         "auth=macs", viewChange, "VIEW-CHANGE",
-        "⟨VIEW-CHANGE, v+1=1, h=0, C={seq 0}, P={seq 1 v0 A}, Q={seq 1 v0 A}, i=R3⟩"
+        "⟩}, P={⟨1,D(A),0⟩}, Q={⟨1,D(A),0⟩}, i=R3⟩"
       ),
-      ("auth=macs", viewChange, "NEW-VIEW", "}, X={seq 1 A}⟩"),
+      ("auth=macs", viewChange, "NEW-VIEW", "}, X={checkpoint ⟨0,"),
       ("protocol=vr", [], "PREPARE", "Rule ("),
       ("protocol=paxos", [], "REQUEST", "REQUEST alice/1 append x a"),
     ] as [(String, [String], String, String)])

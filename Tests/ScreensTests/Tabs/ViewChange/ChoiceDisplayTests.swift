@@ -14,18 +14,25 @@ import Testing
   }
 
   @Test func `each request has a whole sentence, by sequence number`() throws {
-    try threeRequests().expectPhrases([
-      "A keeps seq 1. All 3 choices of VIEW-CHANGEs carry it: it has committed. "
-        + "B loses seq 2. No choice of VIEW-CHANGEs carries it: nobody prepared it. "
-        + "C keeps seq 3. 2 of 3 choices of VIEW-CHANGEs carry it: those with R2."
-    ])
+    var driver = try threeRequests()
+    driver.resize(200, 36)
+    driver.expect(
+      "R1 has 3 choices of which VIEW-CHANGEs to use, and all carry it: it has committed.",
+      "so it cannot have committed. No choice carries it: nobody prepared it.",
+      "so it could have committed. 2 of 3 choices carry it: those with R2.")
+  }
+
+  @Test func `a selected column makes room for its choices`() throws {
+    var driver = try threeRequests()
+    #expect(!driver.shows("choices"))
+    driver.pressKeys("down down down down down")
+    driver.expect("R1 has 3 choices of which VIEW-CHANGEs to use, and 2 carry it: those with R2.")
   }
 
   @Test func `Enter plays a choice with the other fate, and U returns`() throws {
     var driver = try threeRequests()
     driver.pressKeys("enter")
-    driver.expect("Play a choice that drops C")
-    driver.pressKeys("down enter")
+    try driver.click(on: "Play a choice of VIEW-CHANGEs that drops C")
     driver.expect("C is left out", "R1 uses the VIEW-CHANGEs of R0, R1 and R3")
     var answered = driver
     answered.type("O")
@@ -36,12 +43,13 @@ import Testing
 
   @Test(arguments: [
     (
-      "", "advance R1 prepared 1", "All 3 choices of VIEW-CHANGEs carry it: R1 itself reports it.",
+      "", "advance R1 prepared 1", "to use, and all carry it: R1 itself reports it.",
       "has committed"
     ),
-    ("", "advance R2 prepared 1; crash R0", "R1 has only one choice", "choices"),
+    ("", "advance R2 prepared 1; crash R0", "A keeps seq 1", "choice"),
     (
-      "", "advance R2 prepared 1; misbehave R2 hide-proofs", "R2 hides its certificate. No choice",
+      "", "advance R2 prepared 1; misbehave R2 hide-proofs",
+      "R2 hides its certificate. R1 has 3 choices",
       "nobody prepared"
     ),
     (

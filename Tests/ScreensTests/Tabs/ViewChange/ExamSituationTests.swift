@@ -18,7 +18,7 @@ import Testing
       (
         #"\ 2 g g % g down g"#,
         [
-          "R2 not used ‹A prepared›",
+          "R2 not in V A prepared in view 0",
           "A is left out: R2 prepared it, but R1 uses no VIEW-CHANGE from R2.",
           "R1 proposes it again at seq 1.",
         ]
@@ -29,13 +29,13 @@ import Testing
       ),
       (
         #"\ 3 g g g % O esc"#,
-        ["R3 does not execute it again. The others execute it once it commits in view 1."]
+        ["R3 does not execute it again.", "log in view 1 A executed"]
       ),
       (
         threeRequests + " % g g",
         [
-          "R2 timed out ‹A executed› B pre-prepared ‹C prepared›", "NEW-VIEW A null request C",
-          "A keeps seq 1.", "B loses seq 2.", "C keeps seq 3.",
+          "R2 timed out A in view 0 ✓ B pre-prepared C in view 0", "NEW-VIEW (O) A null request C",
+          "A keeps seq 1:", "B loses seq 2:", "C keeps seq 3:",
         ]
       ),
       (
@@ -53,7 +53,7 @@ import Testing
     var driver = try ScreenDriver("")
     driver.pressKeys(Self.threeRequests + " % g down g")
     driver.expect(
-      "A keeps seq 1.", "B is left out.", "C is left out.")
+      "A keeps seq 1:", "B is left out:", "C is left out:")
   }
 
   @Test func `an executed request commits again, and is not executed again`() throws {
@@ -71,7 +71,7 @@ import Testing
     driver.expect(
       "R0 ✗ crashed A executed B pre-prepared C pre-prepared",
       "B loses seq 2: nobody reports it as prepared.",
-      "C keeps seq 3: R1 and R2 report it as prepared.", "A keeps seq 1")
+      "C keeps seq 3: R1 and R2 report it as prepared", "A keeps seq 1")
   }
 
   @Test func `undelivered messages come first, and g moves on to the next`() throws {
@@ -111,17 +111,16 @@ import Testing
     driver.pressKeys(#"\ 1 x 2 g g % g down g C 3 g g % g down g"#)
     driver.resize(120, 36)
     driver.expect(
-      "‹A prepared›v0", "‹B prepared›v1",
-      "B keeps seq 1. 2 of 3 choices of VIEW-CHANGEs carry it: those with R3.",
+      "A prepared in view 0", "B prepared in view 1", "B keeps seq 1: R3 reports it as prepared",
       "A loses seq 1 to B: a report from view 1 overrides one from view 0.")
     #expect(
       driver.viewChangeDetails.contains("a report from view 1 overrides one from view 0."))
   }
 
-  @Test func `a report from an earlier view stands beside the log's entry`() throws {
+  @Test func `a certificate keeps its view when the request is proposed again`() throws {
     var driver = try ScreenDriver("")
     driver.pressKeys(#"\ G G % g g %"#)
-    driver.expect("R0 timed out ‹A prepared›v0", "R1 timed out A pre-prepared‹A›v0")
+    driver.expect("Change to view 2", "R1 timed out A prepared in view 0")
   }
 
   @Test func `after an equivocation, each request has one line and its letter in the diagram`()

@@ -19,7 +19,7 @@ import Testing
     throws
   {
     let driver = try driver(atLessonStop: 4)
-    driver.expect("R0 ◆ forged A executed ‹made-up› rejected rejected rejected")
+    driver.expect("R0 ◆ forged made-up in view 0 A ✓ rejected rejected rejected")
     #expect(driver.lines(of: "page").count { $0.hasPrefix(" R0") } == 1)
   }
 

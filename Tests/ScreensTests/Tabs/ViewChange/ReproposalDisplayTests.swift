@@ -31,8 +31,9 @@ import Testing
       let row = try #require(table.derivations[0].rows.first)
       let certificateSenders = row.certificates[0].reportingReplicas.map(\.description).joined(
         separator: " ")
-      let reason = ViewChangeDrawing(scene: driver.scene, tab: ViewChangeTab()).captions(of: table)
-        .details(of: row.sequence)[0]
+      let captions = ViewChangeDrawing(scene: driver.scene, tab: ViewChangeTab()).captions(
+        of: table)
+      let reason = try #require(captions.lines.first { $0.hasPrefix("O has A at seq 1") })
       let allowedPhrases: [String] = [
         "reported by \(certificateSenders))", "one certificate (from \(certificateSenders))",
       ]

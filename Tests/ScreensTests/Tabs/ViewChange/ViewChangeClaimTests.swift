@@ -52,7 +52,7 @@ import Testing
     driver.command("run until R2 view 1")
     let lines = try #require(driver.model.viewChangeLines(for: []))
     #expect(
-      lines.contains { $0.hasPrefix("R2 verified O against V and entered view 1") }, "\(lines)")
+      lines.contains { $0.hasPrefix("R2 verified X against V and entered view 1") }, "\(lines)")
     #expect(lines.count { $0.hasPrefix("NEW-VIEW from R1") } == 1)
     #expect(lines.contains("VIEW-CHANGE from R3!: acknowledged to R1 by R0 (1 needed)"), "\(lines)")
   }
@@ -80,9 +80,9 @@ import Testing
     let problem = driver.model.playLesson(to: 11)
     try #require(problem == nil)
     let text = driver.render(80, 24).text
-    #expect(text.containsWords("R3 ◆ forged A ✓‹D›") && !text.containsWords("R3 ◆ ("), "\(text)")
+    #expect(text.containsWords("R3 ◆ forged D v0 A ✓") && !text.containsWords("R3 ◆ ("), "\(text)")
     #expect(
-      text.containsWords("NEW-VIEW A B null D"), "\(text)")
+      text.containsWords("NEW-VIEW (X) A B null D"), "\(text)")
   }
 
   @Test func `if two requests are reported as prepared, the tab explains which one is re-proposed`()
@@ -108,9 +108,9 @@ import Testing
     for (columns, rows) in [(80, 24), (120, 36)] {
       let text = driver.render(columns, rows).text
       #expect(
-        text.containsWords("NEW-VIEW null request B") && text.containsWords("A loses seq 1"),
+        text.containsWords("NEW-VIEW (X) null request B") && text.containsWords("A loses seq 1"),
         "\(text)")
-      #expect(text.containsWords("R2 timed out A pre-prepared(Q) ‹B committed›"), "\(text)")
+      #expect(text.containsWords("R2 timed out A pre-prepared B in view 0"), "\(text)")
     }
   }
 

@@ -32,24 +32,20 @@ extension ViewChangeTabTests {
     #expect(driver.model.selection == .replica(ReplicaID(3)))
   }
 
-  @Test func `the View change tab can show the details of the selected replica or sequence number`()
-    throws
-  {
+  @Test func `M opens the selected message, and Esc returns to the View change tab`() throws {
     var driver = try Self.crashLessonDriver(stop: 6)
-    driver.resize(120, 36)
-    driver.pressKeys("2 enter enter")
-    driver.expect(
-      "Details of R2", "P has seq 1 = A, prepared in view 0 (PRE-PREPARE from R0",
-      "the timeout doubles each time a view change fails")
-    driver.pressKeys("esc up enter enter")
-    driver.expect(
-      "Details of seq 3", "R1 has no prepared certificate for seq 3", "R2 has C, prepared in view 0"
-    )
-    driver.pressKeys("esc 3 down M")
+    driver.pressKeys("3 down M")
     #expect(
       driver.model.tab == .message && driver.model.selection.name == "the NEW-VIEW from R1 to R3")
     driver.press(.escape)
     #expect(driver.model.tab == .viewChange)
+  }
+
+  @Test(arguments: ["vr", "paxos"])
+  func `other protocols keep their window of details`(name: String) throws {
+    var driver = try Self.driverInState(name)
+    driver.pressKeys("enter enter")
+    driver.expect("Details of R0", "seq 2 gets B")
   }
 
   @Test
@@ -87,10 +83,11 @@ extension ViewChangeTabTests {
       driver.pressKeys("0 down")
       // Deliver the selected message with `g`. If none is selected, step forward instead, because
       // VIEW-CHANGE-ACKs cannot be selected in the table.
-      driver.pressKeys(driver.model.selectedEnvelopes.isEmpty ? "right" : "g")
+      driver.pressKeys(
+        driver.model.offeredActions.contains { $0.action == .deliver } ? "g" : "right")
     }
     #expect(
-      driver.model.viewChangeTable.completedStageCount == 4
+      driver.model.viewChangeTable.completedStageCount >= 4
         && driver.commands.contains { $0.hasPrefix("deliver #") }, "\(driver.text)")
     #expect(settings == "auth=macs" || driver.model.world.now == Instant(microseconds: 500_000))
   }
@@ -131,11 +128,11 @@ extension ViewChangeTabTests {
   }
 
   @Test func `the View change tab shows only what had happened by the current step`() throws {
-    var driver = try Self.crashLessonDriver(stop: 9)
-    #expect(driver.shows("Complete"))
+    var driver = try Self.crashLessonDriver(stop: 8)
+    #expect(driver.shows("✓ resume"))
     driver.press(.home)
     #expect(driver.shows("Next change to view 1"))
     driver.press(.end)
-    #expect(driver.shows("Complete"))
+    #expect(driver.shows("✓ resume"))
   }
 }

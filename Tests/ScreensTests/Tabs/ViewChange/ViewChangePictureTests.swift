@@ -17,25 +17,15 @@ import Testing
     return driver
   }
 
-  private func roles(inRowWith text: String, _ driver: ScreenDriver) throws -> [Role] {
-    let screen = draw(driver.model, driver.size)
-    let y = try #require(screen.lines(of: screen.region).firstIndex { $0.contains(text) })
-    return screen.row(y).map(\.style.role).uniqued()
-  }
-
-  @Test func `the table has the cells of the logs, and leads from the certificates to each entry`()
-    throws
-  {
+  @Test func `the table has the cells of the logs`() throws {
     var driver = try byHand()
     driver.type("g")
-    driver.expect("▼ 3 certificates ▼ no certificate ▼ 1, from R2", "NEW-VIEW A null request C")
-    let cells = try roles(inRowWith: "R2 timed out", driver)
+    let cells = try driver.roles(inRowWith: "R2 timed out")
     #expect([.executedCell, .prePreparedCell, .preparedCell].allSatisfy(cells.contains))
-    #expect(try roles(inRowWith: "null request", driver).contains(.newViewCell))
-    #expect(!driver.text.contains(#/\((O|V)\)/#))
+    #expect(try driver.roles(inRowWith: "null request").contains(.newViewCell))
   }
 
-  @Test(arguments: [("", "view 1 wins", "B"), (" without=highest-view", "view 0 wins", "A")])
+  @Test(arguments: [("", "highest view", "B"), (" without=highest-view", "lowest view", "A")])
   func `of two certificates, the line names the view that decides`(
     setting: String, grounds: String, entry: String
   ) throws {
@@ -43,12 +33,14 @@ import Testing
     let lines = demo.replacing(" without=highest-view", with: setting).split(separator: "\n")
     let commands = lines.filter { !$0.contains(#/^(title|say|stop|expect|control)/#) }
     try ScreenDriver(playing: commands.joined(separator: "; "), keys: "V")
-      .expect("▼ " + grounds, "NEW-VIEW " + entry)
+      .expect("▼ " + grounds, "NEW-VIEW (O) " + entry)
   }
 
-  @Test func `a large screen draws the messages below the table, and a click selects one`() throws {
-    #expect(try byHand().lines(of: "diagram").isEmpty)
-    var driver = try byHand(120, 36)
+  @Test func `a very large screen draws the messages below the table, and a click selects one`()
+    throws
+  {
+    #expect(try byHand(120, 36).lines(of: "diagram").isEmpty)
+    var driver = try byHand(120, 50)
     let diagram = driver.words(of: "diagram")
     #expect(["view-change", "new-view", "R0", "R3"].allSatisfy(diagram.contains))
     let region = try #require(parts(of: driver.model, driver.size).first { $0.name == "diagram" })
@@ -60,20 +52,14 @@ import Testing
     #expect(parts(of: driver.model, driver.size).contains { $0.region == region.region })
   }
 
-  @Test func `lesson 2 fills a large screen at its view change`() throws {
-    var driver = try ScreenDriver.demo("demos/2-primary-crash.pbft")
-    driver.resize(120, 36)
-    driver.press(.character(" "), times: 14)
-    #expect(driver.model.tab == .viewChange && driver.lines(of: "diagram").count > 12)
-  }
-
   @Test func `the forecast counts on the new primary's own VIEW-CHANGE`() throws {
     let driver = try ScreenDriver(
       playing: "request alice append x a; advance R1 prepared 1; fire R2 view-change; "
         + "deliver VIEW-CHANGE R2>R1", keys: "V")
     driver.expect(
-      "So far, A keeps seq 1: R1 prepared it, and always uses its own VIEW-CHANGE.", "NEW-VIEW A",
-      "Stage 2 of 4")
+      "So far, A keeps seq 1: R1 prepared it, and always uses its own VIEW-CHANGE.",
+      "NEW-VIEW (O) A",
+      "► collect 3 VIEW-CHANGEs")
   }
 
   @Test(arguments: ["V", "O esc V"])
@@ -83,7 +69,6 @@ import Testing
         "request alice append x a; advance R2 prepared 1; misbehave R2 hide-proofs; end-view",
       keys: keys)
     #expect(driver.lines(of: "page").count { $0.hasPrefix(" R2 ◆") } == 1)
-    driver.expect("R2 ◆ altered A prepared")
-    #expect(!driver.shows("‹"))
+    driver.expect("R2 ◆ altered A not reported")
   }
 }

@@ -73,10 +73,7 @@ import Testing
     let screen = driver.render(100, 28)
     try expectGolden(screen, "viewchange-refused-100x28")
     for text in [screen.text, driver.render(80, 24).text] {
-      #expect(
-        text.containsWords(
-          "NEW-VIEW: rejected by R2: the NEW-VIEW's PRE-PREPAREs (O) do not follow from its "
-            + "VIEW-CHANGEs (V), with min-s = 0 and max-s = 1 (section 4.4)"), "\(text)")
+      #expect(text.containsWords("NEW-VIEW (O) none ✗ R2 computes O A ✗ differs"), "\(text)")
     }
     #expect(screen.text.contains("seq 1: the NEW-VIEW omits this seq, but V requires A"))
   }
@@ -91,7 +88,7 @@ import Testing
     // The tab lists two NEW-VIEWs from the faulty primary: the invalid one that it sent, then the
     // valid one that it withheld. The tab must not report the pair as conflicting.
     for text in [screen.text, driver.render(80, 24).text] {
-      #expect(text.contains(#/NEW-VIEW 1 .*✗.*\n NEW-VIEW 2 .*withheld/#), "\(text)")
+      #expect(text.contains(#/(?s)NEW-VIEW 1 .*✗ not checked.*NEW-VIEW 2 .*withheld/#), "\(text)")
       #expect(!text.contains("different NEW-VIEWs"), "\(text)")
     }
     #expect(details.contains("but V requires"), "\(details)")
@@ -313,7 +310,7 @@ import Testing
       let world = driver.model.world
       let lines = driver.render(160, 45).text.split(separator: "\n").map(String.init)
       for replica in world.replicas where !replica.isActive && !world.isCrashed(replica.id) {
-        let headingRow = try #require(lines.first { $0.hasPrefix(" from ") })
+        let headingRow = try #require(lines.first { $0.hasPrefix(" VIEW-CHANGE") })
         let column = headingRow.distance(
           from: headingRow.startIndex,
           to: try #require(headingRow.range(of: "to \(replica.id)")).lowerBound)
@@ -341,13 +338,13 @@ import Testing
     var driver = try ScreenDriver(settings)
     driver.pressKeys("V 2 f 2 f 3 f 1 f /")
     #expect(driver.shows("Change to view 1") && driver.shows("│ not sent yet"), "\(driver.text)")
-    #expect(!driver.shows("Given up"), "\(driver.text)")
+    #expect(!driver.shows("(given up)"), "\(driver.text)")
     // Make one more replica time out and give up on view 1. If it is R1, view 1 loses its primary.
     // If it is R3, too few replicas remain for a PBFT quorum.
     for keys in ["1 f"] + (settings == "protocol=vr" ? [] : ["3 f"]) {
       var abandonedViewDriver = driver
       abandonedViewDriver.pressKeys(keys)
-      abandonedViewDriver.expect("Change to view 1", "Given up")
+      abandonedViewDriver.expect("Change to view 1", "(given up)")
       #expect(
         abandonedViewDriver.shows("│ not sent") && !abandonedViewDriver.shows("│ not sent yet"),
         "\(abandonedViewDriver.text)")
