@@ -107,7 +107,7 @@ class CourseTest(BrowserTest):
         self.assertIn("bob", self.find("figure option:checked").text)
         self.open(SITE / "10-computing-set-o.html", "#stop-3")
         rows = [row.text for row in self.find_all("#panel tr")]
-        self.assertIn("R3timedout2──────‹C=›‹D=›E−", ["".join(row.split()) for row in rows])
+        self.assertIn("R3timedout2────────Cv0Dv0E−", ["".join(row.split()) for row in rows])
 
     def test_messages_move_unless_reduced_motion_is_asked_for(self):
         for name, stop, selector in (("0-introduction", 2, ".network"), ("1-normal-case", 4, ".diagram")):
