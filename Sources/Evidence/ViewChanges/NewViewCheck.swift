@@ -25,13 +25,15 @@ package struct NewViewCheck: Hashable, Sendable {
       return NewViewCheck(by: id, delivery, isRuleOn: isRuleOn)
     }
     guard let latest = checks.max(by: { $0.step < $1.step }) else { return nil }
-    (verdict, step) = (latest.verdict, latest.step)
+    verdict = latest.verdict
+    step = latest.step
     backups = checks.filter { $0.verdict == latest.verdict }.flatMap(\.backups)
   }
 
   private init?(by backup: ReplicaID, _ delivery: DeliveryRecord, isRuleOn: Bool) {
     guard case .judged(let result) = delivery.status else { return nil }
-    (backups, step) = ([backup], delivery.step)
+    backups = [backup]
+    step = delivery.step
     switch result.deliveryCategory {
     case .rejected: verdict = result.rule == .newViewComputed ? .differs : .rejectedEarlier
     case .counted: verdict = isRuleOn ? .agrees : .skipped

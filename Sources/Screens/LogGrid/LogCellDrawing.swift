@@ -42,8 +42,8 @@ struct LogCellDrawing: Drawing {
     of cell: LogCell, disagreement: LogGrid.Disagreement? = nil, marker: Marker? = nil,
     votes: String = ""
   ) -> [[Span]] {
-    let isFork: Bool = disagreement == .fork && cell.state == .reached(.executed)
-    let fill: Style = isFork ? Style(.alert) : Self.fill(of: cell.state)
+    let isFork: Bool = Self.isFork(cell.state, in: disagreement)
+    let fill: Style = Self.fill(of: cell.state, in: disagreement)
     let word: String = word(for: cell.state, width: width) ?? ""
     let hasWordLine: Bool = height >= 3 && width >= Self.shortWordWidth
     var lines: [[Span]] = [
@@ -195,6 +195,15 @@ struct LogCellDrawing: Drawing {
 
   private static func suffix(of state: LogCell.State) -> String {
     if case .reachedInEarlierView = state { earlierViewMark } else { "" }
+  }
+
+  private static func isFork(_ state: LogCell.State, in disagreement: LogGrid.Disagreement?) -> Bool
+  {
+    disagreement == .fork && state == .reached(.executed)
+  }
+
+  static func fill(of state: LogCell.State, in disagreement: LogGrid.Disagreement?) -> Style {
+    isFork(state, in: disagreement) ? Style(.alert) : fill(of: state)
   }
 
   static func fill(of state: LogCell.State) -> Style {

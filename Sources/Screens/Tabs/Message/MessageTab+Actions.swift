@@ -61,7 +61,9 @@ extension MessageTab {
   }
 
   fileprivate mutating func selectMessage(_ id: Int, _ context: inout ActionContext) {
-    (messageID, isMessageChosen, scrollOffset) = (id, true, 0)
+    messageID = id
+    isMessageChosen = true
+    scrollOffset = 0
     syncInFlightSelection(&context)
   }
 

@@ -52,11 +52,9 @@ struct ViewChangeCells: Drawing {
     let cell: LogCell = loggedCell(n, of: row)
     switch (row.entries[n], cell.digest) {
     case (.preparedOrAccepted(let digest, let view?)?, _):
-      let isFork: Bool = column?.disagreement == .fork && cell.state == .reached(.executed)
       let isFurther: Bool = cell.digest == digest && cell.isBeyondPrepared
-      let fill: Style =
-        isFork
-        ? Style(.alert) : LogCellDrawing.fill(of: isFurther ? cell.state : .reached(.prepared))
+      let fill: Style = LogCellDrawing.fill(
+        of: isFurther ? cell.state : .reached(.prepared), in: column?.disagreement)
       return box(
         digest, reportTexts(digest, in: view, logged: cell),
         table.isOverruled(n, in: row) ? Self.faint : fill, width, marker)
@@ -79,7 +77,8 @@ struct ViewChangeCells: Drawing {
   ///
   /// Where there is room, it adds what the sender's log has beyond the report.
   private func reportTexts(_ digest: Digest, in view: View, logged cell: LogCell) -> [String] {
-    let (long, short): (String, String) = (" in view \(view.name)", " \(view)")
+    let long = " in view \(view.name)"
+    let short = " \(view)"
     guard let logged = cell.digest, logged != digest || cell.isBeyondPrepared else {
       return [" prepared" + long, long, short, "\(view)"]
     }
@@ -120,8 +119,7 @@ struct ViewChangeCells: Drawing {
     let cells: LogCellDrawing = logCells(width: width)
     guard cell.state == .checkpointed else {
       let spans: [Span] = cells.lines(of: cell, disagreement: disagreement, marker: marker)[0]
-      let isFork: Bool = disagreement == .fork && cell.state == .reached(.executed)
-      return Box(spans: spans, fill: isFork ? Style(.alert) : LogCellDrawing.fill(of: cell.state))
+      return Box(spans: spans, fill: LogCellDrawing.fill(of: cell.state, in: disagreement))
     }
     let line: String = String(repeating: text(glyphs.log.checkpointed), count: cells.width)
     let word: String = firstFitting(cells.width, [formatter.name(of: cell.state), line])
@@ -175,7 +173,8 @@ struct ViewChangeCells: Drawing {
 
   /// Returns the meanings of the marks that the cells have no room to spell out.
   func legend(for columns: ViewChangeColumns, reportNoun: String) -> [[Span]] {
-    var (views, states): ([View], [LogCell.State]) = ([], [])
+    var views: [View] = []
+    var states: [LogCell.State] = []
     for (n, span) in columns.sequenceColumns {
       let spellsPhases: Bool = logCells(width: span.count).spellsPhases
       for row in table.viewChangeRows where world.supports(.certificates) {

@@ -50,7 +50,8 @@ struct ViewChangeColumns {
     let contentsX: Int = widths.sender + 1
     checkpointColumnRange = contentsX..<contentsX + widths.checkpoint
     let sequencesX: Int = widths.checkpoint == 0 ? contentsX : checkpointColumnRange.upperBound + 1
-    let (count, minPitch): (Int, Int) = (table.sequences.count, widths.cell.lowerBound + 1)
+    let count: Int = table.sequences.count
+    let minPitch: Int = widths.cell.lowerBound + 1
     // The divider takes two columns.
     let room: Int = width - sequencesX - 2
     let wordsWidth: Int = recipients.count * (Self.statusTextWidth + 1) - 1

@@ -35,7 +35,9 @@ final class ViewChangeGrid {
     self.drawing = drawing
     self.table = table
     self.captions = captions
-    (self.selectedItem, self.width, self.recipients) = (selectedItem, width, recipients)
+    self.selectedItem = selectedItem
+    self.width = width
+    self.recipients = recipients
     let cells: ViewChangeCells = ViewChangeCells(table, drawing.scene)
     self.cells = cells
     let isPBFT: Bool = drawing.world.supports(.certificates)

@@ -37,7 +37,10 @@ final class ViewChangePage {
 
   init(_ drawing: ViewChangeDrawing, _ table: ViewChangeTable, size: Size) {
     let item: ViewChangeItem? = drawing.tab.selectedItem(in: table)
-    (self.drawing, self.table, self.size, freeRows) = (drawing, table, size, size.rows)
+    self.drawing = drawing
+    self.table = table
+    self.size = size
+    freeRows = size.rows
     grid = ViewChangeGrid(
       drawing, table, drawing.captions(of: table), selectedItem: item,
       recipients: drawing.shownRecipients(in: table, selecting: item), width: size.columns)

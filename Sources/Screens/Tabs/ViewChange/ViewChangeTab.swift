@@ -108,7 +108,8 @@ struct ViewChangeTab: TabDefinition {
   }
 
   mutating func refresh(_ context: inout ActionContext) {
-    (otherChoice, cachedTable) = (nil, nil)
+    otherChoice = nil
+    cachedTable = nil
     guard context.scene.tab == .viewChange else { return }
     viewChangeEvents.follow(context.history, atMost: HistoryLookupCache.historyChunksPerUpdate)
     context.lastScannedStep = viewChangeEvents.lastVisitedStep(of: context.history)
