@@ -41,8 +41,14 @@ package struct Resumption: Sendable {
       numbers.contains { replica.milestone(of: $0) >= .prepared }
     }
     for n in numbers {
-      let phases: [Milestone] = replicas.map { $0.milestone(of: n) }.sorted(by: >)
-      let phase: Milestone = isComplete ? .executed : phases[min(quorum, phases.count) - 1]
+      let phases: [Milestone] = replicas.map { replica in
+        let phase: Milestone = replica.milestone(of: n)
+        // With a rule disabled, a replica may commit a request where it has executed another.
+        let other: Digest? = world.executedDigest(insteadOf: digests[n], at: n, by: replica.id)
+        if other != nil { return min(phase, .committed) }
+        return isComplete && n <= replica.lastExecuted ? .executed : phase
+      }
+      let phase: Milestone = phases.sorted(by: >)[min(quorum, phases.count) - 1]
       cells[n] = LogCell(state: .reached(phase), digest: digests[n])
     }
   }

@@ -74,6 +74,13 @@ import Testing
     driver.expect("✗ not checked", "log in view 1")
   }
 
+  @Test func `a lie in place of an executed request commits, and is not executed`() throws {
+    var driver = try ScreenDriver("without=new-view-computed", pressing: #"\ G G G % g g"#)
+    try choose("replace A at seq 1 with null", in: &driver)
+    driver.pressKeys("g g g g g")
+    driver.expect("log in view 1 null committed")
+  }
+
   @Test(arguments: [("", "certificate", "g g"), ("auth=macs", "claim", "g g g g")])
   func `Enter on a VIEW-CHANGE hides a certificate, which no backup can notice`(
     settings: String, report: String, deliveries: String
