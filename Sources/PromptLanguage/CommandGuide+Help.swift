@@ -24,14 +24,14 @@ extension CommandGuide {
     }
   }
 
-  /// Maps extra words that may follow `help`, such as `link` or `undo`, to the command whose help
+  /// Maps extra words that may follow `help`, such as `link` or `rewind`, to the command whose help
   /// is shown.
   private static let helpAliases: [String: String] = [
     "condition": "expect", "conditions": "expect", "link": "delay", "links": "delay",
     "settings": "world", "set": "world", "put": "request", "get": "request", "append": "request",
     "read": "request", "delete": "request", "client": "request", "clients": "request",
     "tabs": "show", "timer": "fire",
-    "branch": "goto", "viewchange": "fire", "breakpoints": "break", "undo": "back",
+    "branch": "goto", "viewchange": "fire", "breakpoints": "break",
     "rewind": "back", "reverse": "back",
     "forward": "step", "skip": "step", "start": "play", "resume": "play", "clear": "reset",
     "end": "goto", "inspect": "state", "status": "where", "info": "where", "view": "show",

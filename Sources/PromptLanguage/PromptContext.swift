@@ -2,8 +2,7 @@ package import Language
 internal import PBFT
 package import Simulation
 
-/// The current state needed to interpret a typed line, such as which replica `primary` means and
-/// how far `undo` goes back.
+/// The current state needed to interpret a typed line, such as which replica `primary` means.
 package struct PromptContext: Sendable {
   package let vocabulary: Vocabulary
   private let configuration: Configuration
@@ -11,10 +10,6 @@ package struct PromptContext: Sendable {
   private let world: World?
   /// The replica named in the line that the user typed, if any; example commands use this replica.
   var mentionedReplica: String?
-  /// How many steps `undo` goes back.
-  package var undoSteps: Int = 1
-  /// How many steps `redo` goes forward.
-  package var redoSteps: Int = 1
 
   /// The name of the current tab, as written in the `show` command.
   package var currentTabName: String = "cluster"
@@ -71,8 +66,6 @@ package struct PromptContext: Sendable {
     // ordinary replica. The command then fails with an error that explains how to configure spares.
     case "spare" where !vocabulary.hasAdministrator: [exampleReplica]
     case "spare": names(vocabulary.replicas.filter { !members.contains($0) }.prefix(1))
-    case "undo": ["\(undoSteps)"]
-    case "redo": ["\(redoSteps)"]
     case "nexttab": [tab(after: 1)]
     case "previoustab": [tab(after: TabSelection.tabNames.count - 1)]
     // The remaining variables appear in example commands. Each has exactly one value, so that an

@@ -13,7 +13,7 @@ package enum ScreenCommand: Hashable, Sendable {
 
   /// A command that takes no arguments.
   package enum SimpleCommand: String, Sendable, CaseIterable {
-    case play, pause, replay, faster, slower, zoom, redraw, picture
+    case play, pause, replay, undo, redo, faster, slower, zoom, redraw, picture
     case faults, invariants, legend, tour, demos, exercises, questions, quit
     case whereAmI = "where"
     case newSession = "new-session"
@@ -50,6 +50,10 @@ package enum ScreenCommand: Hashable, Sendable {
         record(.pause, "stop running"),
       ],
       .timeTravel: [
+        record(
+          .undo, "undo your last command, such as a fault or a request",
+          details: "`undo-last` is the same command. To go back in time instead, use `back`."),
+        record(.redo, "reverse the undo that has just been made"),
         record(.replay, "run again from step 0"),
         record(.questions, "list this session's what-if questions"), playAnswerRecord,
       ],

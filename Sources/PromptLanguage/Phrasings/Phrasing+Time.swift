@@ -5,10 +5,12 @@ internal import Language
 extension Phrasing {
   static let timelinePhrasings: [Phrasing] = rewindPhrasings + advancePhrasings + debuggingPhrasings
 
-  /// Other ways to type commands such as `back` and `goto`, for example "undo" or "jump to start".
+  /// Other ways to type commands such as `back` and `goto`, for example "rewind" or "jump to start".
   private static let rewindPhrasings: [Phrasing] = [
-    Phrasing("back", verbs: "undo u", ignoring: "last command that it", ["": "back $undo"]),
-    Phrasing("step", verbs: "redo", ["": "step $redo"]),
+    Phrasing(
+      "undo", verbs: "undo u", ignoring: "last command that it",
+      ["": "undo", "COUNT": .error("each `undo` takes back one command", "undo;back $1")]),
+    Phrasing("redo", verbs: "redo", ["": "redo"]),
     Phrasing(
       "goto", verbs: "goto go jump seek skip rewind back return move step run forward g",
       ignoring: "go back",
@@ -40,7 +42,7 @@ extension Phrasing {
     Phrasing(
       "back",
       verbs: """
-        back backward backwards rewind prev previous reverse reverse-step reverse-next rs rn undo
+        back backward backwards rewind prev previous reverse reverse-step reverse-next rs rn
         unstep rollback earlier
         """, ignoring: "go move jump step steps events times by to",
       ["": "back", "COUNT [event]": "back $1", "TIME": "back $1", "EVENT": "back $1"]),

@@ -6,10 +6,9 @@ enum CommandWord: String, CaseIterable {
   case next, previous, forward, backward, phase, round, event, start, end
   case whatIf = "what-if"
   case takeBack = "take-back"
-  case undoLast = "undo-last"
   case playChoice = "play-choice"
   case whereAmI = "where"
-  case tab, picture, open, brief, full, help, quit, redo, reload
+  case tab, picture, open, brief, full, help, quit, reload
 
   /// What a word does at the screen's prompt.
   enum ScreenUse: Equatable {
@@ -73,9 +72,7 @@ enum CommandWord: String, CaseIterable {
     case .takeBack:
       entry(
         "take back the latest question or fault (`redo` brings it back)",
-        .differs("is the same as `undo-last`"))
-    case .undoLast:
-      entry("undo your last command of any kind, such as a request or a repair", .shared)
+        .differs("is the same as `undo`"))
     case .playChoice:
       entry(
         with: "[1]",
@@ -101,16 +98,15 @@ enum CommandWord: String, CaseIterable {
       entry(with: "[crash]", "list the commands, or show the arguments of one command", .equivalent)
     case .quit:
       entry("quit (Ctrl-C also quits, but during a long run it only stops the run)", .equivalent)
-    case .redo: entry("reverse the undo that has just been made", .shared)
     case .reload: entry("read the open file again, and keep the place in it", .shared)
     }
   }
 
   /// The words that `help` lists, with the reports that the tabs define (`TabQuery`).
   ///
-  /// `redo` and `reload` are left out, because at most times the command language reads them.
+  /// `reload` is left out, because at most times the command language reads it.
   static var entries: [Entry] {
-    let listed = allCases.filter { $0 != .redo && $0 != .reload }
+    let listed = allCases.filter { $0 != .reload }
     let reports = TabQuery.all.map {
       Entry(
         name: $0.name, usagePattern: $0.usagePattern, explanation: $0.explanation,
@@ -150,8 +146,7 @@ enum CommandWord: String, CaseIterable {
     switch command {
     // If one of these commands has an argument, as in `next view`, leave the line to the general
     // command parser.
-    case .next, .previous, .forward, .backward, .phase, .round, .event, .start, .end, .redo,
-      .reload:
+    case .next, .previous, .forward, .backward, .phase, .round, .event, .start, .end, .reload:
       guard words.count == 1 else { return nil }
     // Only an unquoted file path is handled here. Quoted paths, demo names and `open again` are
     // left to the general command parser.

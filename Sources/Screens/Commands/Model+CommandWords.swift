@@ -10,7 +10,6 @@ extension Model {
   /// Returns the word with which a line begins, unless the command language reads it at present.
   func commandWord(in words: [String]) -> CommandWord? {
     switch CommandWord(words) {
-    case .redo: return canRedo ? .redo : nil
     case .reload:
       // Outside lectures, plain mode's scripts rely on `reload` to start again.
       let keepsPlace = !display.isPlainMode || parts.lecturePath != nil
@@ -42,11 +41,6 @@ extension Model {
       let text = arguments.joined(separator: " ")
       return try change { model throws(InputRefusal) in try model.ask(text, printLine) }
     case .takeBack: return try change { model throws(InputRefusal) in try model.takeBack() }
-    case .undoLast: return try submit(.undo)
-    case .redo:
-      let effect = try change { model throws(InputRefusal) in try model.redo() }
-      if effect == .none { printLine(positionText) }
-      return effect
     case .reload: return .reload
     case .playChoice: try playOtherChoice(arguments, printLine)
     case .tab: printTab(arguments, printLine)
@@ -164,14 +158,6 @@ extension Model {
       throw isCommandToo ? .syntax(error) : .line("expected \(query.usagePattern)")
     }
     window = TextWindow(title: line, lines: lines)
-  }
-
-  /// Names the undo key after `undo`, which only goes back in time, as scripts expect.
-  func adviceOnUndo(_ line: String, readAs commands: [PromptCommand]) -> String? {
-    guard case .statement(.historyCommand(.back)) = commands[0], hasSomethingToUndo,
-      ["undo", "u"].contains(line.lowercasedWords.first)
-    else { return nil }
-    return "this only goes back in time; press \(keys.name(of: .undo)) to undo a command"
   }
 }
 

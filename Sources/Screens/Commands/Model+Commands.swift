@@ -152,6 +152,8 @@ extension Model {
         "this session is not autosaved; try `save \"session.pbft\"`, then `quit`")
     case .quit, .saveAndQuit: return try closePromptAndPerform(.quit)
     case .newSession: return startOver()
+    case .undo: return try closePromptAndPerform(.undo)
+    case .redo: return try redo()
     case .replay: return try closePromptAndPerform(.runFromStart)
     case .faster: return try closePromptAndPerform(.faster)
     case .slower: return try closePromptAndPerform(.slower)

@@ -67,9 +67,6 @@ extension Model {
 
   /// Records a command that has been applied, for undo and for the question, and reports it.
   private mutating func finish(_ started: StartedCommand, asking question: AskedQuestion?) {
-    if !started.input.opensSession {
-      playback.undoLog.record(from: started.start.step, in: history)
-    }
     if let question { record(question, of: started.input) }
     notice = notice(after: started)
     pauseIfCommandsStopRun(after: started.start.step)

@@ -101,11 +101,11 @@ extension Model {
     guard commands.count == 1 || commands.allSatisfy(\.actsAtOnce) else {
       return runInOrder(commands.map(\.text))
     }
-    return try execute(interpreted: commands, advising: adviceOnUndo(line, readAs: commands))
+    return try execute(interpreted: commands)
   }
 
   /// Executes commands, and begins the notice or the refusal with them, to show how a line was read.
-  private mutating func execute(interpreted commands: [PromptCommand], advising advice: String?)
+  private mutating func execute(interpreted commands: [PromptCommand])
     throws(InputRefusal) -> UpdateEffect
   {
     // The reply to `expect` states the condition anyway.
@@ -117,7 +117,7 @@ extension Model {
       throw isPromptOpen
         ? .line("\(reading): \(error.reason)") : InputRefusal(error.reason.introduced(by: reading))
     }
-    notice = notice ?? advice.map { Notice($0, .lasting) } ?? Notice(reading)
+    notice = notice ?? Notice(reading)
     notice?.introduce(by: reading)
     return effect
   }
@@ -140,8 +140,6 @@ extension Model {
 
   var promptContext: PromptContext {
     var context: PromptContext = PromptContext(world)
-    context.undoSteps = playback.undoLog.stepsBack(in: history)
-    context.redoSteps = playback.undoLog.stepsForward(in: history)
     context.currentTabName = tab.hyphenatedTitle
     return context
   }

@@ -23,8 +23,6 @@ indirect enum UserCommand: Sendable {
 
   var isTyped: Bool { if case .typed = self { true } else { false } }
 
-  var opensSession: Bool { if case .opening = self { true } else { false } }
-
   /// The one `advance` or `end-view` that it consists of, whose deliveries are yet to be worked out.
   var commandToPlan: Command? {
     switch self {

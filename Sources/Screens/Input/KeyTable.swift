@@ -339,10 +339,10 @@ extension KeyTable {
     KeyBinding("_", .slower, "slower", "lower the speed of a run", in: .playback),
     KeyBinding("\"", .addNote, "note", "add a note to the current step", in: .playback),
     KeyBinding(
-      [.character("U"), .delete], "U Del", .undo, "take back",
+      [.character("U"), .delete], "U Del", .undo, "undo",
       "undo your last command or question or, in the past, the command that comes next",
-      ":redo brings it back", in: .playback, footerPriority: 0
-    ).allowedToBeUnbound,
+      ":redo brings it back", in: .playback, command: "undo", footerPriority: 0
+    ).withNameInSettingsFile("take-back").allowedToBeUnbound,
     KeyBinding(
       [.control("r")], "Ctrl-R", .startOver, "new session", "start over with a new cluster",
       "undo returns to this one", in: .playback, command: "new-session", footerPriority: 0

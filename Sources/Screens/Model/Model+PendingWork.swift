@@ -54,34 +54,38 @@ extension Model {
 
   /// Runs `work` to its end without interruption.
   ///
-  /// Use this method for quick operations, such as a jump to a step.
+  /// Use this method for quick operations, such as a crash or a jump to a step.
   mutating func runToCompletion(_ work: PendingWork) throws(InputRefusal) {
     if work.pausesRun { isRunning = false }
-    workQueue.currentWork = work
-    try continueWork(for: .max)
+    var work = work
+    var remainingSteps: Int = .max
+    while try !run(&work, for: &remainingSteps) {}
   }
 
   /// Continues the pending work for roughly `steps` steps.
   private mutating func continueWork(for steps: Int) throws(InputRefusal) {
     var remainingSteps = steps
-    while var work = workQueue.currentWork, remainingSteps > 0 {
-      // Drop the stored work first, so that updating the local value does not trigger
-      // copy-on-write.
-      workQueue.currentWork = nil
-      let remainingBefore = remainingSteps
-      do throws(CommandError) {
-        let isDone = try work.resumableOperation.proceed(in: &history, for: &remainingSteps)
-        workQueue.completedStepCount += remainingBefore - remainingSteps
-        guard isDone else {
-          workQueue.currentWork = work
-          return
-        }
-      } catch {
-        try handleError(error, of: work)
-        continue
-      }
-      try handleCompletion(work)
+    // Taking the work out of the queue avoids a copy-on-write.
+    while remainingSteps > 0, var work = workQueue.currentWork.take() {
+      guard try run(&work, for: &remainingSteps) else { return workQueue.currentWork = work }
     }
+  }
+
+  /// Runs `work` for at most `remainingSteps` steps, and returns whether it has ended.
+  private mutating func run(_ work: inout PendingWork, for remainingSteps: inout Int)
+    throws(InputRefusal) -> Bool
+  {
+    let remainingBefore = remainingSteps
+    do throws(CommandError) {
+      let isDone = try work.resumableOperation.proceed(in: &history, for: &remainingSteps)
+      workQueue.completedStepCount += remainingBefore - remainingSteps
+      guard isDone else { return false }
+    } catch {
+      try handleError(error, of: work)
+      return true
+    }
+    try handleCompletion(work)
+    return true
   }
 
   /// Shows the result of finished work.

@@ -15,10 +15,6 @@ extension Model {
   /// Shows the result of a command that navigates or annotates the history.
   mutating func reportHistoryCommand(_ command: TimeCommand, _ work: PendingWork) {
     switch command {
-    case .forward, .next: playback.undoLog.record(from: work.start.step, in: history)
-    default: break
-    }
-    switch command {
     case .name, .note, .breakAt, .breakOff, .watch, .watchOff, .forget: playback.hasOwnWork = true
     case .next(.round), .previous(.round): showCurrentRound(comingFrom: work.start.step)
     case .forward, .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime: break

@@ -33,9 +33,7 @@ extension Model {
     let extendsBranch: Bool =
       score.history.branch == history.branch && score.history.step > history.end
     guard score.attempt.isSolved, extendsBranch else { return }
-    let startStep = history.step
     history = score.history
-    playback.undoLog.record(from: startStep, in: history)
   }
 
   /// The attempt at the open exercise; nil if none is open, or it has no goal.

@@ -77,7 +77,6 @@ extension Model {
     let startStep: Int = history.step
     let questionStep: Int = stepOfQuestion(answeredAt: newHistory.step)
     history = newHistory
-    playback.undoLog.record(from: startStep, in: history)
     let text: String? = comparesProtocols ? "this is the outcome in \(world.protocolName)" : remark
     notice = text.map { Notice($0) }
     returnToTab()

@@ -44,7 +44,7 @@ extension Model {
   /// The commands that control the display, which plain mode describes in its own words or lacks.
   private static let displayKeywords: [String] =
     ScreenCommand.table.keywords.filter {
-      !["parts", "questions", "play-answer", "new-session"].contains($0)
+      !["parts", "questions", "play-answer", "new-session", "undo", "redo"].contains($0)
     } + [
       "focus", "big", "values",
     ]

@@ -200,6 +200,10 @@ extension Model {
       let effect: UpdateEffect = try submit([.screen(command)])
       if !isWorking { roundLines.forEach(printLine) }
       return effect
+    case .withoutArguments(.redo):
+      let effect: UpdateEffect = try submit([.screen(command)])
+      if effect == .none { printLine(positionText) }
+      return effect
     case .withoutArguments(.replay):
       return try goAndPrintPosition(.goTo(step: 0, branch: nil), printLine)
     case .withoutArguments(.faster), .withoutArguments(.slower), .withoutArguments(.zoom),
@@ -208,7 +212,7 @@ extension Model {
       printLine("`\(command.text)` works only in the full-screen display; try `help`")
       return .none
     case .parts, .theme, .setSpeed, .setOption, .withoutArguments(.pause),
-      .withoutArguments(.picture),
+      .withoutArguments(.picture), .withoutArguments(.undo),
       .withoutArguments(.quit), .withoutArguments(.newSession),
       .withoutArguments(.saveAndQuit):
       return try submit([.screen(command)])

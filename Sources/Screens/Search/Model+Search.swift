@@ -68,12 +68,11 @@ extension Model {
     let protocolSuffix: String = comparesProtocols ? " (in \(world.protocolName) only)" : ""
     notice = Notice(report.summary + protocolSuffix)
     if let newHistory {
-      let (startStep, previousBranchCount): (Int, Int) = (history.step, history.branches.count)
+      let previousBranchCount: Int = history.branches.count
       history = newHistory
       let locationText: String =
         "step \(history.step) of the branch \(history.branches[history.branch].name)"
       if report.describesAttack {
-        playback.undoLog.record(from: startStep, in: history)
         cursor.tab = .diagram
       } else {
         let isNewBranch: Bool = history.branches.count > previousBranchCount

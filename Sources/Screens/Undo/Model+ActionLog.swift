@@ -17,11 +17,14 @@ extension Model {
   /// Records the action or the undo that has just finished, and forgets undos that the user has left.
   mutating func refreshActionLog() {
     guard !isWorking else { return }
-    if let activity = actionLog.activity.take() {
-      if activity == .undo { finishUndo() } else { actionLog.addEntry(for: activity, in: history) }
-      actionLog.replicaBeforeSelecting = replica
-    }
+    recordActivity()
     actionLog.stateBeforeInput = nil
     if let undo = actionLog.undos.last, undo.position != history.position { actionLog.undos = [] }
+  }
+
+  mutating func recordActivity() {
+    guard let activity = actionLog.activity.take() else { return }
+    if activity == .undo { finishUndo() } else { actionLog.addEntry(for: activity, in: history) }
+    actionLog.replicaBeforeSelecting = replica
   }
 }

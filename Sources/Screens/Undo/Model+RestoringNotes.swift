@@ -34,7 +34,7 @@ extension Model {
     }
     actionLog.noteRemovals.append(
       NoteRemoval(kind: kind, earlierBranches: earlier, actionCount: actionLog.actionCount))
-    let undo: String = display.isPlainMode ? "`undo-last`" : keys.name(of: .undo)
+    let undo: String = display.isPlainMode ? "`undo`" : keys.name(of: .undo)
     notice = notice.map { Notice("\($0.text); \(undo) brings it back", .lasting) }
   }
 

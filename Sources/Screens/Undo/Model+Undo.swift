@@ -133,13 +133,15 @@ extension Model {
   /// Whether `redo` would return to the session that the user has just left.
   package var canReturnToLaterSession: Bool { actionLog.undos.contains { $0.undoneState == nil } }
 
-  /// Whether an undo has led to the current step.
-  var canRedo: Bool { actionLog.undos.last?.position == history.position }
-
   mutating func redo() throws(InputRefusal) -> UpdateEffect {
+    // An undo on the same line, or among the same pasted lines, has not been recorded yet.
+    if actionLog.activity == .undo { recordActivity() }
+    guard let undo = actionLog.undos.last, undo.position == history.position else {
+      throw InputRefusal("there is no undo to reverse; `step` goes forward in time")
+    }
+    actionLog.undos.removeLast()
     returnToTab()
     isRunning = false
-    guard let undo = actionLog.undos.popLast() else { return .none }
     guard let state = undo.undoneState else { return .returnToLaterSession }
     if let note = undo.undoneNote { try performHistoryCommand(.note(note)) }
     guard let branch = history.index(ofBranchAt: state.position) else {

@@ -79,10 +79,7 @@ struct AnswerReader {
       reading.needsReview = true
       return [reading]
     }
-    let commands: [PromptCommand] =
-      (line.text.contains(";")
-        ? try? PromptCommand.interpret(line.text[...], in: context)
-        : PromptCommand.commands(meantBy: line.text, in: context)) ?? []
+    let commands: [PromptCommand] = Self.commands(in: line.text, context)
     if !commands.isEmpty, let actions = try? Submission.Action.actions(of: commands),
       // At the prompt, a heading such as `Outcome` or a student number would be a jump too.
       !actions[0].isJump || line.text.first?.isLowercase == true
@@ -104,6 +101,18 @@ struct AnswerReader {
     return readings(
       ofOtherText: line, written, meaning: commands, in: context,
       searchesSentences: searchesSentences)
+  }
+
+  private static func commands(in text: String, _ context: PromptContext) -> [PromptCommand] {
+    func read(_ text: String) -> [PromptCommand]? {
+      text.contains(";")
+        ? try? PromptCommand.interpret(text[...], in: context)
+        : PromptCommand.commands(meantBy: text, in: context)
+    }
+    // With a distance, as in `undo 3 steps`, the word means `back`.
+    let commands =
+      read(text) ?? (text.contains("undo") ? read(text.replacing("undo", with: "back")) : nil)
+    return commands?.map(\.meaningInWrittenAnswer) ?? []
   }
 
   /// Returns the readings of a line that is not a command that a submission can run.
@@ -175,12 +184,13 @@ struct AnswerReader {
     let context: PromptContext = PromptContext(world)
     let text: String = AnswerLine(written.text, in: context).text
     do throws(LanguageError) {
-      _ = try PromptCommand.interpret(text[...], in: context)
-      return [written]
+      let later = try PromptCommand.interpret(text[...], in: context).dropFirst()
+      // How far `undo` and `redo` go depends on the earlier commands too.
+      if later.allSatisfy({ $0 == $0.meaningInWrittenAnswer }) { return [written] }
     } catch {
       guard error.kind == .dependsOnState else { return [written] }
-      return PromptCommand.parts(of: text).map { .init(number: written.number, text: String($0)) }
     }
+    return PromptCommand.parts(of: text).map { .init(number: written.number, text: String($0)) }
   }
 
   /// Returns whether a valid wording could be a name or a heading, like `Del Rio` or `Step 1`.

@@ -33,7 +33,8 @@ enum LineKind: Sendable {
   /// Classifies a line that has no list marker; `command` is its meaning at the prompt, if any.
   init(of line: String, meaning command: PromptCommand?, in context: PromptContext) {
     let words: [String] = line.split(whereSeparator: \.isWhitespace).map(String.init)
-    let isCanonical: Bool = (try? PromptCommand(parsing: line, in: context.vocabulary)) != nil
+    let parsed: PromptCommand? = try? PromptCommand(parsing: line, in: context.vocabulary)
+    let isCanonical: Bool = parsed != nil && parsed == parsed?.meaningInWrittenAnswer
     switch command {
     case .screen(.withoutArguments(.play)): self = .playback
     case .screen(.withoutArguments(.replay)), .screen(.withoutArguments(.newSession)),
@@ -94,7 +95,8 @@ enum LineKind: Sendable {
     {
       return true
     }
-    let isSynonym: Bool = CommandGuide(meaning: verb).map { actionWords.contains($0.name) } == true
+    let isSynonym: Bool =
+      CommandGuide(meaning: verb).map { (actionWords + ["undo", "redo"]).contains($0.name) } == true
     if isSynonym || nearestWord(to: verb, among: actionWords) != nil {
       let namesCluster: Bool = pieces.contains {
         clusterWords.contains($0.lowercased()) || nearestWord(to: $0, among: clusterWords) != nil

@@ -25,7 +25,7 @@ extension Submission.Jump {
       || ["play-answer", "retract", "what-if"].contains(line.prefix { $0 != " " })
   }
 
-  /// Reads a word that is a jump in plain mode.
+  /// Reads a word that is a jump in plain mode, or `undo` or `redo`, which are jumps only here.
   init?(word: String) {
     switch word {
     case "round": self = .navigation(.next(.round))
@@ -97,5 +97,16 @@ extension Submission.Jump {
       } while copy.skipsCurrentStep(startingAt: (history.step, history.world.now))
     }
     return (copy.step, nil)
+  }
+}
+
+extension PromptCommand {
+  /// A written answer has no branches, so there a wording of `undo` or `redo` moves in time.
+  var meaningInWrittenAnswer: PromptCommand {
+    switch self {
+    case .screen(.withoutArguments(.undo)): .statement(.historyCommand(.back(1)))
+    case .screen(.withoutArguments(.redo)): .statement(.historyCommand(.forward(1)))
+    default: self
+    }
   }
 }

@@ -112,7 +112,7 @@ extension Submission.Action {
 
   var isJump: Bool { if case .jump = self { true } else { false } }
 
-  /// Whether `undo` goes back over all steps of the action, as it does at the prompt.
+  /// Whether `undo` goes back over all steps of the action.
   var isUndoneWhole: Bool {
     switch self {
     case .command, .steps, .jump(.outcome), .jump(.navigation(.next)): true
@@ -123,11 +123,11 @@ extension Submission.Action {
   /// Returns the actions of a line's commands; throws unless each is a simulation command or moves in time.
   static func actions(of commands: [PromptCommand]) throws(LanguageError) -> [Self] {
     try commands.map { command throws(LanguageError) in
-      switch command {
+      switch command.meaningInWrittenAnswer {
       case .statement(.command(let command)): return .command(command)
       case .statement(.historyCommand(.forward(let count))): return .steps(count)
       default:
-        if let jump = Submission.Jump(command) { return .jump(jump) }
+        if let jump = Submission.Jump(command.meaningInWrittenAnswer) { return .jump(jump) }
         throw LanguageError(
           line: 1, column: 1, problem: "`\(command.text)` is not allowed in a submission",
           expected: "step, run or a command that the task allows")

@@ -27,7 +27,6 @@ package struct Playback: Sendable {
   var skippedEventCount: Int = 0
   /// Whether the mouse button is held on the timeline bar.
   var isScrubbing: Bool = false
-  var undoLog: UndoLog = UndoLog()
   /// Whether the program still holds the session that a question or a new start has replaced.
   var hasEarlierSession: Bool = false
   /// Whether the user has done more than move through the run since it was opened.

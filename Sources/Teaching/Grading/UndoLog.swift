@@ -1,8 +1,10 @@
-package import Simulation
+internal import Simulation
 
-/// Records which simulation steps each recent command added, so that `undo` reverts a whole command
-/// such as `run 5s`.
-package struct UndoLog: Sendable {
+/// Records which steps each line of a written answer has added.
+///
+/// In such an answer, `undo` goes back in time over a whole line such as `run 5s`, and `redo` goes
+/// forward over it.
+struct UndoLog: Sendable {
   private struct Entry {
     let startStep: Int
     let endStep: Int
@@ -14,12 +16,10 @@ package struct UndoLog: Sendable {
 
   private static let maxEntries: Int = 200
 
-  package init() {}
-
   /// Records a command that ran from step `start` to the current step.
   ///
   /// A command that did not advance the simulation is ignored.
-  package mutating func record(from start: Int, in history: History) {
+  mutating func record(from start: Int, in history: History) {
     guard history.step > start else { return }
     if entries.count == Self.maxEntries { entries.removeFirst() }
     entries.append(
@@ -32,7 +32,7 @@ package struct UndoLog: Sendable {
   ///
   /// If a recorded command ended at the current step, this is the command's step count. Otherwise
   /// the result is 1.
-  package func stepsBack(in history: History) -> Int {
+  func stepsBack(in history: History) -> Int {
     stepCount(in: history) { $0.endStep == history.step }
   }
 
@@ -40,27 +40,16 @@ package struct UndoLog: Sendable {
   ///
   /// If a recorded command began at the current step, this is the command's step count. Otherwise
   /// the result is 1.
-  package func stepsForward(in history: History) -> Int {
+  func stepsForward(in history: History) -> Int {
     stepCount(in: history) { $0.startStep == history.step }
   }
 
-  /// Returns the step before the user's command, or group of commands, that added `step`.
-  package func start(ofCommandAt step: Int, in history: History) -> Int? {
-    entry(in: history) {
-      $0.startStep < step && step <= $0.endStep
-        && history.recordedAction(after: $0.startStep)?.isCommand == true
-    }?.startStep
-  }
-
   private func stepCount(in history: History, where isMatch: (Entry) -> Bool) -> Int {
-    entry(in: history, where: isMatch).map { $0.endStep - $0.startStep } ?? 1
-  }
-
-  private func entry(in history: History, where isMatch: (Entry) -> Bool) -> Entry? {
-    entries.last {
+    let entry = entries.last {
       isMatch($0) && $0.endStep <= history.end
         && $0.branchID == Self.branchID(at: $0.endStep, in: history)
     }
+    return entry.map { $0.endStep - $0.startStep } ?? 1
   }
 
   private static func branchID(at step: Int, in history: History) -> Int {
