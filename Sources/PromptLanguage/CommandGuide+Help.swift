@@ -83,6 +83,21 @@ extension CommandGuide {
   /// The details and the requirement, if there are any.
   package var remarks: [String] { [details, requirement?.sentence].compactMap(\.self) }
 
+  /// The meaning of each placeholder in the syntax.
+  package var placeholderLines: [String] {
+    let words: [Substring] = syntax.flatMap { $0.split { !$0.isLetter } }
+    return Self.placeholders.filter { words.contains($0.key[...]) }.map {
+      "\($0.key) is \($0.value)"
+    }
+  }
+
+  /// The other words by which `help` finds the command.
+  package var synonyms: [String] { Self.synonymsByName[name] ?? [] }
+
+  private static let synonymsByName: [String: [String]] = Dictionary(
+    grouping: guidesByWord.keys.sorted()
+  ) { guidesByWord[$0]?.name ?? "" }
+
   /// Returns valid example commands that use the current cluster's replicas and clients.
   package func examples(in context: PromptContext) -> [String] {
     context.expand(exampleTemplate).filter {
@@ -93,12 +108,7 @@ extension CommandGuide {
   /// Returns the lines of the command's help: its summary, its syntax, the meaning of each
   /// placeholder, and examples.
   package func lines(in context: PromptContext) -> [String] {
-    let words: [Substring] = syntax.flatMap { $0.split { !$0.isLetter } }
-    let placeholderLines: [String] = Self.placeholders.filter {
-      words.contains($0.key[...])
-    }
-    .map { "\($0.key) is \($0.value)" }
-    return ["\(name): \(summary)"] + remarks + syntax.map { "syntax: \($0)" } + placeholderLines
+    ["\(name): \(summary)"] + remarks + syntax.map { "syntax: \($0)" } + placeholderLines
       + examples(in: context).map { "example: \($0)" }
   }
 }

@@ -47,7 +47,9 @@ package enum FileCommand: Hashable, Sendable {
       syntax: "save \"FILE\"", help: "save the session to a file", example: "save \"session.pbft\""
     ) { .save(try $0.parseQuotedPath()) },
     CommandRecord(
-      syntax: "load \"FILE\" [to line NUMBER]", help: "load a session",
+      syntax: "load \"FILE\" [to line NUMBER]", help: "reopen a saved session, to resume it",
+      details:
+        "In the shell, `pbftscope resume` continues the latest session, even an unsaved one.",
       example: "load \"session.pbft\""
     ) { .load(try $0.parseQuotedPath(), toLine: try $0.parseLastLine()) },
     CommandRecord(

@@ -68,7 +68,8 @@ extension Command {
       example: "timers spread 300ms", after: "crash R0;crash R3;run 1.5s"
     ) { .spreadTimers(by: try $0.gapBetweenTimers()) },
     Record(
-      syntax: "rule NAME off|on", help: "disable or enable a protocol rule",
+      syntax: "rule NAME off|on",
+      help: "disable a protocol rule, which can break safety, or enable it",
       example: "rule exactly-once off"
     ) { try $0.ruleCommand() },
   ]
@@ -128,8 +129,8 @@ extension Command {
 
   private static let networkRecords: [Record] = [
     Record(
-      "delay", .link, .time, help: "add latency to a link",
-      example: "delay $replica>* 500ms;delay $replica>$other 500ms", as: Command.delay),
+      "delay", .link, .time, help: "slow down a link, in one direction or both",
+      example: "delay $replica>$other 500ms;delay $replica>* 500ms", as: Command.delay),
     Record(
       "jitter", .link, .time, help: "add a random delay to each message on a link",
       example: "jitter $replica>$other 50ms", as: Command.jitter),

@@ -39,6 +39,8 @@ package struct CommandGuide: Sendable {
   /// Whether the line works in a file but not at the prompt.
   package var isFileOnly: Bool { topic == .lessonLines || topic == .exerciseLines }
 
+  package var takesArguments: Bool { syntax != [name] }
+
   /// The completion for the keyword; nil if it cannot be typed at the prompt of this cluster.
   package func completion(in world: World) -> Completion? {
     isFileOnly || requirement?.isMet(in: world) == false ? nil : Completion(name, summary)
@@ -49,5 +51,14 @@ package struct CommandGuide: Sendable {
     syntax += other.syntax
     summary += ", or " + other.summary
     exampleTemplate += ";" + other.exampleTemplate
+  }
+}
+
+extension CommandGuide {
+  /// Describes a word that the prompt reads before the grammar.
+  package init(word: String, syntax: String, summary: String, topic: Topic) {
+    self.init(
+      name: word, syntax: [syntax], summary: summary, details: nil, exampleTemplate: "",
+      setUpTemplate: "", requirement: nil, topic: topic, isInteractive: true)
   }
 }

@@ -1,3 +1,5 @@
+internal import Language
+
 /// The words that both front ends read before the command language, most of them in place of a key.
 ///
 /// `Model.perform(_:_:_:)` in `Model+CommandWords.swift` carries them out. Scripts depend on each
@@ -114,6 +116,14 @@ enum CommandWord: String, CaseIterable {
     }
     let first = listed.prefix { $0 != .tab }
     return first.map(\.entry) + reports + listed.dropFirst(first.count).map(\.entry)
+  }
+
+  /// The words that are commands of their own at the screen's prompt.
+  static var guides: [CommandGuide] {
+    allCases.map(\.entry).filter { $0.onScreen == .shared }.map {
+      CommandGuide(
+        word: $0.name, syntax: $0.usagePattern, summary: $0.explanation, topic: .questions)
+    }
   }
 
   static func entry(named name: String) -> Entry? { entries.first { $0.name == name } }

@@ -20,30 +20,15 @@ extension Model {
     return PromptCommand.completions(for: prompt.editor.textBeforeCursor, in: context)
   }
 
-  /// The items in the command palette: the matching key bindings, followed by the completions.
+  /// The items in the command palette: what the help finds for a first word, or else the completions.
   var paletteItems: [PaletteItem] {
-    matchingKeyBindings.map(PaletteItem.key) + promptCompletions.map(PaletteItem.completion)
+    prompt.text.isEmpty || prompt.text.contains(" ")
+      ? promptCompletions.map(PaletteItem.completion)
+      : HelpSearch.entries(matching: prompt.text, in: self).map(PaletteItem.entry)
   }
 
-  /// The key bindings to suggest for the typed text.
-  ///
-  /// Matches in a binding's label are listed before matches in its command or help text.
-  private var matchingKeyBindings: [KeyBinding] {
-    let typedText = prompt.text.lowercased()
-    guard !typedText.contains(" ") else { return [] }
-    let bindings = keys.table.filter {
-      $0.action != .openCommandPrompt && $0.action != .close && ($0.group.tab ?? tab) == tab
-    }
-    if typedText.isEmpty { return bindings }
-    let labelMatches = bindings.filter { $0.shortTitle.lowercased().hasPrefix(typedText) }
-    let otherMatches = bindings.filter { binding in
-      !labelMatches.contains(binding)
-        && (binding.command?.hasPrefix(typedText) == true
-          || binding.helpText.split(separator: " ").contains {
-            $0.lowercased().hasPrefix(typedText)
-          })
-    }
-    return labelMatches + otherMatches
+  private var selectedPaletteItem: PaletteItem? {
+    prompt.selectedIndex.flatMap { paletteItems.dropFirst($0).first }
   }
 
   /// Returns the command equivalent to a key binding, or nil if there is none.
@@ -76,10 +61,6 @@ extension Model {
     case .tab: complete()
     case .up: movePaletteSelection(-1)
     case .down: movePaletteSelection(1)
-    case .left where prompt.selectedIndex != nil || prompt.text.isEmpty:
-      selectPaletteColumn(ofKeyBindings: true)
-    case .right where prompt.selectedIndex != nil || prompt.text.isEmpty:
-      selectPaletteColumn(ofKeyBindings: false)
     case .character(let character): prompt.insert(String(character))
     default: prompt.edit(with: key)
     }
@@ -89,34 +70,21 @@ extension Model {
     return .none
   }
 
-  /// Tries to complete the line with the selected palette item.
-  ///
-  /// If none is selected, uses the first completion or, failing that, the first key binding.
+  /// Completes the line with the selected item, or else with the first completion or the first item.
   private mutating func complete() {
-    let choices = paletteItems
-    let defaultItem =
-      choices.first { if case .completion = $0 { true } else { false } } ?? choices.first
-    let selectedItem = prompt.selectedIndex.flatMap { $0 < choices.count ? choices[$0] : nil }
-    switch selectedItem ?? defaultItem {
+    let firstCompletion: PaletteItem? = promptCompletions.first.map(PaletteItem.completion)
+    switch selectedPaletteItem ?? firstCompletion ?? paletteItems.first {
     case .completion(let completion): prompt.complete(with: completion)
-    case .key(let binding):
-      guard let command = command(of: binding) else {
-        prompt.rejectionReason =
-          "\(binding.shortTitle) has no command form; press Enter or use its key"
+    case .entry(let entry):
+      guard
+        let line = entry.guide.map({ $0.name + " " }) ?? entry.binding(in: keys).flatMap(command)
+      else {
+        prompt.rejectionReason = "\(entry.name) has no command form; press Enter or use its key"
         return
       }
-      prompt.replace(with: command)
+      prompt.replace(with: line)
     case nil: break
     }
-  }
-
-  /// Selects the first item in the column of key bindings, or in the column of completions.
-  ///
-  /// If that column is empty, nothing is selected, and the arrows move the cursor again.
-  private mutating func selectPaletteColumn(ofKeyBindings isKeyColumn: Bool) {
-    let choices = paletteItems
-    let index = choices.firstIndex { if case .key = $0 { isKeyColumn } else { !isKeyColumn } }
-    prompt.selectedIndex = index
   }
 
   private mutating func movePaletteSelection(_ distance: Int) {
@@ -146,14 +114,12 @@ extension Model {
   }
 
   mutating func submitPrompt() throws(InputRefusal) -> UpdateEffect {
-    if let selectedItemIndex = prompt.selectedIndex {
-      let choices = paletteItems
-      guard selectedItemIndex < choices.count else { return .none }
-      switch choices[selectedItemIndex] {
-      case .completion(let completion): prompt.complete(with: completion)
-      case .key(let binding): return try closePromptAndPerform(binding.action)
-      }
+    switch selectedPaletteItem {
+    case .entry(let entry): return try choose(entry)
+    case .completion(let completion):
+      prompt.complete(with: completion)
       return .none
+    case nil: break
     }
     let typedText =
       prompt.typedNote.map { TimeCommand.note($0).text }
@@ -169,8 +135,9 @@ extension Model {
   /// Looks up a key binding by its label, among the bindings that have no equivalent command.
   func bindingWithoutCommand(_ typedText: String) -> KeyBinding? {
     let word = typedText.trimmed.lowercased()
-    return matchingKeyBindings.first {
-      $0.shortTitle.lowercased() == word && command(of: $0) == nil
+    return keys.table.first {
+      $0.shortTitle.lowercased() == word && !word.contains(" ") && $0.group.tab ?? tab == tab
+        && ![.openCommandPrompt, .close].contains($0.action) && command(of: $0) == nil
     }
   }
 }

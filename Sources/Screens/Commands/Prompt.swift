@@ -93,8 +93,9 @@ package struct Prompt: Hashable, Sendable {
   }
 }
 
-/// One line that the command palette offers: a key binding or a completion.
-enum PaletteItem: Hashable, Sendable {
-  case key(KeyBinding)
+/// One line that the command palette offers.
+enum PaletteItem: Sendable {
+  /// A match of the help's search, for the first word of the line.
+  case entry(HelpEntry)
   case completion(Completion)
 }

@@ -5,7 +5,7 @@ internal import PBFT
 struct TabBarDrawing: ClickableDrawing {
   let scene: Scene
 
-  static let mainTabs: [Tab] = [.cluster, .network, .viewChange, .ladder, .start]
+  static let mainTabs: [Tab] = [.cluster, .viewChange, .quorums, .network, .start]
 
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     items(in: region).first { $0.region.contains(position) }.map { .action($0.action) }
@@ -15,7 +15,11 @@ struct TabBarDrawing: ClickableDrawing {
     for item in items(in: region) { buffer.put(item.spans, at: item.region.origin) }
   }
 
-  private var moreLabel: Span { Span(" more" + text(glyphs.ellipsis), .muted) }
+  private var moreLabel: [Span] {
+    let more: String = "more" + text(glyphs.ellipsis)
+    let withKey: [Span] = scene.keyHints([(.listOtherTabs, more)])
+    return [" "] + (withKey.isEmpty ? [Span(more, .muted)] : withKey)
+  }
 
   /// Returns the tabs in a bar of this width; a narrow one leaves out the last main tabs.
   func listedTabs(width: Int) -> [Tab] {
@@ -32,7 +36,7 @@ struct TabBarDrawing: ClickableDrawing {
     guard region.rows > 0 else { return [] }
     let titles: [(action: Action, spans: [Span])] =
       listedTabs(width: region.columns).map { (.showTab($0), titleSpans(of: $0)) }
-      + [(.listOtherTabs, [moreLabel])]
+      + [(.listOtherTabs, moreLabel)]
     var x: Int = region.x
     return titles.map { action, spans in
       defer { x += spans.columns }

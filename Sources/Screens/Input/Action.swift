@@ -107,13 +107,15 @@ package enum Action: Hashable, Sendable {
   case toggleSimulationDetails
   case nextTheme, toggleASCII
   // General actions
+  /// Opens the prompt with `save` and a free file name.
+  case save
   /// Saves a screenshot as SVG and as text.
   case screenshot
   /// Toggles whether the program captures the mouse.
   case toggleMouse
   /// Starts or leaves the introductory tour.
   case tour
-  /// Opens the help at the legend of symbols and abbreviations.
+  /// Opens the legend of symbols and abbreviations.
   case legend
   case openCommandPrompt, help, close, redraw, quit
 }
@@ -123,7 +125,7 @@ extension Action {
   var isGlobal: Bool {
     switch self {
     case .close, .quit, .help, .legend, .openCommandPrompt, .nextTheme, .toggleASCII, .redraw,
-      .toggleMouse, .screenshot:
+      .toggleMouse, .screenshot, .save:
       true
     default: false
     }
@@ -155,6 +157,8 @@ package enum UpdateEffect: Hashable, Sendable {
   case redraw
   /// Save the session in this file.
   case save(String)
+  /// Find a free file name, and open the prompt to save the session there.
+  case promptToSave
   /// Export the run to this file.
   case export(String, ExportOptions)
   /// Load the session in this file, stopping before line `toLine` if that is given.

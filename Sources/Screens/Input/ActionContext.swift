@@ -77,5 +77,6 @@ indirect enum DeferredAction {
   case open(any Window), closeWindow
   /// Opens the command prompt with this text already typed.
   case openPrompt(String)
+  case choose(HelpEntry)
   case eventLoopEffect(UpdateEffect)
 }

@@ -12,8 +12,7 @@ package struct KeyBinding: Hashable, Sendable {
     case tab(Tab)
     case general
 
-    /// All groups in display order, except that the help window moves the current tab's group to
-    /// the top.
+    /// All groups in display order.
     package static let allCases: [Group] =
       [.playback, .replica, .message, .display] + Tab.allCases.map(Group.tab) + [.general]
 

@@ -8,33 +8,6 @@ package enum KeyTable {
     playbackBindings + replicaBindings + messageBindings + displayBindings
     + Tab.allCases.flatMap { $0.definition.keys } + generalBindings
 
-  /// The sections of the help's first page.
-  static func essentials(_ keys: KeyMap) -> [(
-    title: String, keys: [(action: Action, text: String)]
-  )] {
-    [
-      (
-        "Run, break, undo, start over",
-        [
-          (.continueOrPause, "Run or pause; an idle cluster gets a new request"),
-          (.toggleLoad, "Start or stop continuous traffic"),
-          (.selectReplica(0), "Select a replica"), (.crash, "Crash it, or restart it"),
-          (.delay, "Delay its messages"), (.equivocate, "Make it equivocate"),
-          (.undo, "Undo your last command"), (.startOver, "Start over"),
-        ]
-      ),
-      (
-        "Step and ask",
-        [
-          (.stepToSignificantEvent(1), "Step forward one event; ← steps back"),
-          (.faultMenu, "Ask what if: type a few words, then press Enter"),
-          (.outcome, "See the outcome; \(keys.name(of: .continueOrPause)) then plays it in rounds"),
-          (.explainProgress, "Ask why"),
-        ]
-      ),
-    ]
-  }
-
   private static let replicaBindings = [
     KeyBinding(
       "b", .faultMenu, "what if",
@@ -138,6 +111,10 @@ package enum KeyTable {
       return tab == .network || tab == .diagram ? binding.allowedToBeUnbound : binding
     } + [
       KeyBinding(
+        "@", .listOtherTabs, "more tabs", "list the tabs that are not in the tab bar", in: .display
+      )
+      .allowedToBeUnbound,
+      KeyBinding(
         [.tab], "Tab", .nextPane, "pane",
         "select the next pane: each replica, the messages in flight, then each client",
         in: .display),
@@ -174,7 +151,7 @@ package enum KeyTable {
       ),
       KeyBinding(
         "m", .toggleMouse, "mouse", "toggle mouse support",
-        "turn it off to select text in the terminal",
+        "a click selects, a right click lists actions, and the wheel scrolls; hold Shift to select text",
         in: .display),
       KeyBinding("s", .screenshot, "picture", "save a screenshot as SVG and as text", in: .display),
       KeyBinding(
@@ -193,8 +170,12 @@ package enum KeyTable {
     KeyBinding(
       ":", .openCommandPrompt, "cmd", "open the command prompt", in: .general, footerPriority: 6),
     KeyBinding(
+      [.control("s")], "Ctrl-S", .save, "save", "save the session to a file",
+      "the prompt opens with a free file name", in: .general, command: "save"
+    ).allowedToBeUnbound,
+    KeyBinding(
       "F", .searchForAttack, "find attack",
-      "search for faults that violate agreement, starting from this step", "Esc stops the search",
+      "search for faults that break safety, starting from this step", "Esc stops the search",
       in: .general, command: "search violated agreement", footerPriority: 17
     ).allowedToBeUnbound,
     KeyBinding(
@@ -207,7 +188,8 @@ package enum KeyTable {
     KeyBinding(
       "H", .enterPollResults, "hands", "record how many students chose each answer", in: .general),
     KeyBinding(
-      [.character("?"), .function(1)], "? F1", .help, "help", "show this help", "type to search it",
+      [.character("?"), .function(1)], "? F1", .help, "help", "show the main keys",
+      "type to search all keys and commands",
       in: .general),
     KeyBinding(
       [.function(3), .character("K")], "K F3", .legend, "legend",
@@ -275,11 +257,11 @@ extension KeyTable {
       .allowedToBeUnbound,
     KeyBinding(
       [.pageDown, .control("n")], "PgDn Ctrl-N", .pageUpOrDown(1), "next page",
-      "step forward one event", "in a lesson or on an outcome, go to the next stop",
+      "go to the next stop of a lesson or an outcome, or else step forward",
       in: .playback),
     KeyBinding(
       [.pageUp, .control("p")], "PgUp Ctrl-P", .pageUpOrDown(-1), "page back",
-      "step back one event", "in a lesson or an answer, go to the previous stop", in: .playback),
+      "go to the previous stop of a lesson or an answer, or else step back", in: .playback),
     KeyBinding(
       "]", .next(.phase), "phase", "jump to the next phase of a request", in: .playback,
       command: "next phase", footerPriority: 7),

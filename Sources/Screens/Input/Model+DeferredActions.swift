@@ -72,6 +72,7 @@ extension Model {
     case .open(let newWindow): window = newWindow
     case .closeWindow: returnToTab()
     case .openPrompt(let text): openPrompt(text)
+    case .choose(let entry): return try choose(entry)
     case .eventLoopEffect(let effect): return effect
     }
     return .none

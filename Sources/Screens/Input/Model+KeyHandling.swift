@@ -155,7 +155,7 @@ extension Model {
     case .showTab(let newTab):
       try withContext { [selection] in $0.tabs[newTab].open(from: selection, &$1) }
       cursor.tab = newTab
-    case .listOtherTabs: window = TabListWindow()
+    case .listOtherTabs: toggle(TabListWindow())
     case .tabSpecific(let tabAction): return try tabAction.action.perform(on: &self)
     case .actionsMenu: try openActionsMenu()
     case .inspectMessage(let id): showMessage(id)
@@ -166,6 +166,7 @@ extension Model {
     case .togglePaneZoom: try toggleZoom()
     case .enterBigMode: try setBigMode(true)
     case .leaveBigMode: try setBigMode(false)
+    case .save: return .promptToSave
     case .screenshot: return .screenshot
     case .toggleMouse:
       preferences.capturesMouse.toggle()
@@ -192,8 +193,7 @@ extension Model {
     case .toggleASCII: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
     case .openCommandPrompt: openPrompt("")
     case .help: toggle(HelpWindow())
-    case .legend:
-      window = HelpWindow(scrollOffset: HelpTextBuilder(scene: Scene(self)).legendStartRow)
+    case .legend: toggle(LegendWindow())
     case .tour: try startOrLeaveTour()
     case .close: _ = handleEscape()
     case .redraw: return .redraw

@@ -58,7 +58,7 @@ extension Model {
   }
 
   /// Opens the command prompt with `text` already typed.
-  mutating func openPrompt(_ text: String) {
+  package mutating func openPrompt(_ text: String) {
     prompt = Prompt()
     prompt.replace(with: text)
     setOverlay(.prompt)

@@ -46,16 +46,18 @@ struct ListWindowLayout {
     // Reserve a fixed number of rows for the explanation, so that the layout does not jump as the
     // selection moves.
     let detailRows = min(listContent.maxDetailRows, max(region.rows - 2, 0) * 2 / 5)
+    let separatorRows = detailRows > 0 ? 1 : 0
     windowRegion = region.centred(
       Size(
         columns: innerWidth + 4,
-        rows: listContent.fillsHeight ? region.rows : listContent.lines.count + detailRows + 3
+        rows: listContent.fillsHeight
+          ? region.rows : listContent.lines.count + detailRows + separatorRows + 2
       ))
     let innerRegion = windowRegion.inset(by: 1)
     let (below, above) = innerRegion.split(bottom: detailRows)
     detailRegion = below.inset(horizontally: 1)
     list = ListViewport(
-      above.split(bottom: detailRows > 0 ? 1 : 0).rest.inset(horizontally: 1),
+      above.split(bottom: separatorRows).rest.inset(horizontally: 1),
       count: listContent.lines.count,
       centring: listContent.selectedLine ?? 0)
   }

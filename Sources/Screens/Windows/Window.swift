@@ -70,7 +70,7 @@ extension Window {
     switch action {
     case _ where action.isGlobal: true
     case .faultMenu, .explainProgress, .showReplicaState, .toggleJumpMenu,
-      .compareBranches,
+      .compareBranches, .listOtherTabs,
       .chooseVariableToWatch, .invariants:
       true
     case .togglePaneZoom: self is StateWindow

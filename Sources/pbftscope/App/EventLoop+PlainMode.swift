@@ -90,6 +90,7 @@ extension EventLoop {
   mutating func perform(_ effect: UpdateEffect) {
     switch effect {
     case .save(let path): save(path)
+    case .promptToSave: promptToSave()
     case .export(let path, let options):
       export(to: path, options) { try $0.waitWithoutScreen(for: $1) }
     case .load(let path, let line): load(path, toLine: line, by: InterruptHandler.read)

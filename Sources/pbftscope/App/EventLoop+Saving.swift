@@ -1,4 +1,5 @@
 internal import Language
+internal import Platform
 internal import Scenarios
 internal import Screens
 internal import Simulation
@@ -25,6 +26,17 @@ extension EventLoop {
     } catch {
       model.showFileError(error.message)
     }
+  }
+
+  /// Opens the prompt with the first of `session.pbft`, `session-2.pbft` and so on that is free.
+  mutating func promptToSave() {
+    var name: String = "session.pbft"
+    var number: Int = 1
+    while (try? FileManager.default.attributesOfItem(atPath: name)) != nil {
+      number += 1
+      name = "session-\(number).pbft"
+    }
+    model.openPrompt(FileCommand.save(name).text)
   }
 
   /// What `grade` gives the session, if that is an exercise.

@@ -197,6 +197,7 @@ struct EventLoop {
     case .none: releaseLaterSessions()
     case .redraw: console.setNeedsFullRedraw()
     case .save(let path): save(path)
+    case .promptToSave: promptToSave()
     case .export(let path, let options):
       export(to: path, options) { try $0.wait(for: $1, on: &console) }
     case .load(let path, let line):

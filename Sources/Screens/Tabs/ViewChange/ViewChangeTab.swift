@@ -41,7 +41,7 @@ struct ViewChangeTab: TabDefinition {
       "select the previous delivery or sequence number"),
     keyBinding(
       [.down, .character("j")], "↓ j", ViewChangeAction.move(1), "select",
-      "select the next item: the undelivered messages, then the sequence numbers, then the rest",
+      "select the next delivery or sequence number",
       rank: 1),
     keyBinding(
       [.tab], "Tab", ViewChangeAction.moveHorizontally(1), "column",

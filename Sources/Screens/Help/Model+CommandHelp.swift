@@ -6,9 +6,6 @@ internal import PromptLanguage
 extension Model {
   mutating func showHelp(on topic: String) throws(InputRefusal) -> UpdateEffect {
     if topic.isEmpty || topic.lowercased() == "keys" {
-      notice = Notice(
-        "type \(keys.typing("help commands")) to list the commands, or \(keys.typing("help crash")) for one of them"
-      )
       return try closePromptAndPerform(.help)
     }
     guard let lines = helpOnScreen(on: topic.lowercased()) else {
