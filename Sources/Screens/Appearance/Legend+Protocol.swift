@@ -100,21 +100,4 @@ extension LegendDrawing {
       ),
     ]
   }
-
-  var comparisonEntries: [(mark: Span, meaning: String)] {
-    let phaseEntries: [(mark: Span, meaning: String)] = [
-      (
-        Span.symbol(word: "3A PCX"),
-        "seq 3 with request A is prepared (P), committed (C) and executed (X); "
-          + "a dot marks a phase not yet reached"
-      ),
-      (Span.symbol(word: "h0-10"), "low watermark 0, high watermark 10"),
-    ]
-    var lines: [(mark: Span, meaning: String)] = [
-      (Span.symbol(glyphs.notEqualSign, Style(.notice, .bold)), "differs between the two branches")
-    ]
-    if settings.protocol.hasCertificates { lines += phaseEntries }
-    lines.append((Span.symbol(word: "exec 3"), "the last executed sequence number is 3"))
-    return lines
-  }
 }

@@ -17,7 +17,6 @@ struct LegendDrawing: Drawing {
       LegendSection(title: "Symbols on the timeline bar", lines: timelineEntries),
       LegendSection(title: "Letters for message types", lines: messageKindEntries),
       LegendSection(title: "Letters and numbers", lines: notationEntries),
-      LegendSection(title: "Symbols in the branch comparison", lines: comparisonEntries),
     ]
   }
 

@@ -124,6 +124,15 @@ final class Scene: SharedState {
     if replica.index >= totalReplicaCount { cursor.replica = ReplicaID(0) }
   }
 
+  /// Makes the scene that of free play, with nothing pointed at or left out.
+  func leaveOutLesson() {
+    lessonDisplay = LessonDisplaySettings()
+    followsScript = false
+    pointedItems = LessonHighlights([], in: world)
+    cursor.sequence = nil
+    shownParts = ShownParts(self, atStop: nil)
+  }
+
   var settings: Settings { world.settings }
 
   /// Returns the label of a request digest, such as `A` or `null`.

@@ -330,7 +330,7 @@ extension KeyTable {
       "undo returns to this one", in: .playback, command: "new-session", footerPriority: 0
     ).allowedToBeUnbound,
     KeyBinding(
-      "v", .compareBranches, "compare", "compare two branches of the history side by side",
+      "v", .compareBranches, "compare", "compare the logs of two branches of the history",
       in: .playback,
       footerPriority: 13),
     KeyBinding(

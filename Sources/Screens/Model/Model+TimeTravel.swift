@@ -116,9 +116,7 @@ extension Model {
   mutating func goToBranch(at branch: Int) throws(InputRefusal) {
     let name = history.branches[branch].name
     try performHistoryCommand(.goTo(step: nil, branch: name))
-    let words: String? = showsBranchNames ? title(ofBranch: branch) : words(forBranch: branch)
-    let prefix: String = words.map { "\($0): " } ?? ""
-    notice = Notice("\(prefix)branch \(branch + 1) of \(history.branches.count)")
+    notice = Notice("\(title(ofBranch: branch)): branch \(branch + 1) of \(history.branches.count)")
   }
 
   // MARK: Timeline bar

@@ -1,30 +1,45 @@
 internal import Cells
+internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The window that compares the current branch, on the left, with another branch.
+/// One of two compared branches, at the step at which it is shown.
+struct ComparedBranch: Sendable {
+  let moment: Moment
+  private(set) var history: History
+  private(set) var messages: MessageDiagramLog = MessageDiagramLog()
+
+  init(_ moment: Moment, in history: History) {
+    self.moment = moment
+    self.history = history
+    self.history.go(to: moment.branch, step: moment.step)
+    messages.update(from: self.history)
+  }
+}
+
+/// The window that compares the current branch, at the top, with another branch.
 struct BranchComparisonWindow: Window {
   var otherBranch: Int
   /// The step at which the two branches are compared, counted from their fork.
   ///
   /// If it is nil, the last step of each branch is used.
   var stepsAfterFork: Int?
+  /// The index of the first replica that is shown.
   var scrollOffset: Int = 0
-  var cachedComparison: Comparison?
+  /// The current branch and the other one, kept because each takes a replay.
+  var sides: [ComparedBranch] = []
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
-    BranchComparisonDrawing(scene: scene).drawBranchComparison(
-      &buffer, region, comparison(in: scene.history), scroll: scrollOffset)
+    guard !sides.isEmpty else { return }
+    BranchComparisonDrawing(scene: scene, sides: sides).draw(
+      &buffer, region, firstReplica: min(scrollOffset, maxScrollOffset(in: scene)))
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let (history, currentComparison): (History, Comparison) = (
-      context.history, comparison(in: context.history)
-    )
-    let lengthsAfterFork = [currentComparison.left, currentComparison.right].map {
-      history.branches[$0.branch].end - currentComparison.lastCommonStep
-    }
-    let maxStepsAfterFork = lengthsAfterFork.max() ?? 0
+    let history: History = context.history
+    let maxStepsAfterFork: Int =
+      max(history.end, history.branches[otherBranch].end)
+      - history.lastCommonStep(history.branch, otherBranch)
     switch key {
     case _ where history.branches.count == 2 && [.up, .down, .character("j")].contains(key):
       context.showError("there is no third branch to compare with")
@@ -45,7 +60,7 @@ struct BranchComparisonWindow: Window {
     case .pageUp: scroll(pages: -1, &context)
     case .pageDown: scroll(pages: 1, &context)
     case .enter:
-      let destination = currentComparison.right
+      let destination = moment(on: otherBranch, comparedWith: history.branch, in: history)
       context.request(
         .closeWindow,
         .historyCommand(
@@ -55,8 +70,13 @@ struct BranchComparisonWindow: Window {
     return true
   }
 
-  private func maxScrollOffset(of comparison: Comparison, in scene: Scene) -> Int {
-    BranchComparisonDrawing(scene: scene).maxScrollOffset(comparison, in: BodyLayout(scene).tabArea)
+  private func maxScrollOffset(in scene: Scene) -> Int {
+    scene.totalReplicaCount - pageSize(in: scene)
+  }
+
+  private func pageSize(in scene: Scene) -> Int {
+    BranchComparisonDrawing(scene: scene, sides: sides).visibleLogCount(
+      in: BodyLayout(scene).tabArea)
   }
 
   /// Scrolls the window, as Page Up and Page Down do.
@@ -67,23 +87,25 @@ struct BranchComparisonWindow: Window {
   }
 
   private mutating func scroll(pages: Int, _ context: inout ActionContext) {
-    let maxOffset = maxScrollOffset(of: comparison(in: context.history), in: context.scene)
-    if pages < 0, scrollOffset == 0 { return context.showError("this is the start of the text") }
-    if pages > 0, scrollOffset >= maxOffset {
-      return context.showError("this is the end of the text")
+    let maxOffset: Int = maxScrollOffset(in: context.scene)
+    let before: Int = min(scrollOffset, maxOffset)
+    scrollOffset = min(max(before + pages * pageSize(in: context.scene), 0), maxOffset)
+    if scrollOffset == before {
+      context.showError("this is the \(pages < 0 ? "first" : "last") replica")
     }
-    scrollOffset = max(scrollOffset + 5 * pages, 0)
   }
 
   mutating func refresh(from model: Model) -> Bool {
-    let (history, scene): (History, Scene) = (model.history, Scene(model))
+    let history: History = model.history
     guard history.branches.count > 1 else { return false }
     if !history.branches.indices.contains(otherBranch) { otherBranch = 0 }
     if otherBranch == history.branch { otherBranch = adjacentBranch(in: history, by: 1) }
-    let currentComparison: Comparison = comparison(in: history)
-    cachedComparison = currentComparison
-    if model.display.meetsMinimumSize {
-      scrollOffset = min(scrollOffset, maxScrollOffset(of: currentComparison, in: scene))
+    let moments: [Moment] = [
+      moment(on: history.branch, comparedWith: otherBranch, in: history),
+      moment(on: otherBranch, comparedWith: history.branch, in: history),
+    ]
+    sides = moments.map { moment in
+      sides.first { $0.moment == moment } ?? ComparedBranch(moment, in: history)
     }
     return true
   }
@@ -95,22 +117,14 @@ struct BranchComparisonWindow: Window {
     return next == history.branch ? (next + distance + count) % count : next
   }
 
-  private func comparison(in history: History) -> Comparison {
+  /// Returns the step of a branch that is `stepsAfterFork` past the fork, or else its last.
+  private func moment(on branch: Int, comparedWith other: Int, in history: History) -> Moment {
+    let end: Int = history.branches[branch].end
+    guard let steps = stepsAfterFork else { return Moment(branch: branch, step: end) }
     // A branch that begins by enabling rules is that many steps behind the other.
-    func points(of branch: Int, _ other: Int) -> (left: Moment, right: Moment) {
-      Comparison.pointsToCompare(
-        history, branches: branch, other,
-        after: stepsAfterFork.map {
-          $0 == 0 ? 0 : $0 + history.enabledRuleCount(on: branch, afterLeaving: other)
-        })
-    }
-    let comparedPoints: (left: Moment, right: Moment) = (
-      points(of: history.branch, otherBranch).left, points(of: otherBranch, history.branch).left
-    )
-    if let cachedComparison, (cachedComparison.left, cachedComparison.right) == comparedPoints {
-      return cachedComparison
-    }
-    return Comparison(history, comparedPoints.left, comparedPoints.right)
+    let lag: Int = steps == 0 ? 0 : history.enabledRuleCount(on: branch, afterLeaving: other)
+    return Moment(
+      branch: branch, step: min(history.lastCommonStep(branch, other) + steps + lag, end))
   }
 }
 

@@ -96,7 +96,7 @@ public struct BranchSummary: Hashable, Sendable {
   public let violationCount: Int
   public let time: Instant
 
-  init(_ world: World) {
+  package init(_ world: World) {
     let replicas = world.correctReplicas.isEmpty ? world.members.replicas : world.correctReplicas
     view = replicas.compactMap { world.viewStatus(of: $0)?.view }.max()
     lastExecuted = replicas.map(world.lastExecuted).max() ?? .zero

@@ -39,16 +39,11 @@ extension SharedState {
   /// Whether the names that the program makes up for branches may be shown.
   var showsBranchNames: Bool { display.isPlainMode || display.showsDetails || tab == .timeline }
 
-  /// Returns a heading for a branch, which is its number if it has no words.
-  func heading(ofBranch index: Int) -> String {
-    showsBranchNames ? title(ofBranch: index) : words(forBranch: index) ?? "branch \(index + 1)"
-  }
-
-  /// Returns a branch as a sentence names it, such as `branch 2` or `branch "R0 crashed"`.
+  /// Returns a branch as a sentence names it, such as `branch main` or `branch "R0 crashed"`.
   func reference(toBranch index: Int) -> String {
     if showsBranchNames { return "branch " + nameAndTitle(ofBranch: index) }
     return "branch "
-      + (words(forBranch: index, isBrief: true).map { "\"\($0)\"" } ?? "\(index + 1)")
+      + (words(forBranch: index, isBrief: true).map { "\"\($0)\"" } ?? history.branches[index].name)
   }
 
   /// Returns a branch's name, followed by its title if that says more.
