@@ -57,8 +57,11 @@ struct RulesDrawing: ClickableDrawing {
     return [
       Span(stateText, stateStyle.markedAsChanged(if: wasJustToggled)),
       Span("".leftAligned(7 - stateText.columns)),
-      Span(rule.name.leftAligned(columns.nameWidth), isOff ? .fault : Style(.plain, .bold))
-        .highlighted(if: scene.highlights.includes(.rule(rule))),
+      Span(
+        fitToColumn(rule.title(under: settings), columns.titleWidth),
+        isOff ? .fault : Style(.plain, .bold)
+      )
+      .highlighted(if: scene.highlights.includes(.rule(rule))),
       Span(fitToColumn(rule.section(in: settings.protocol), columns.sectionWidth), .muted),
       Span(columns.label(rule.protectedProperty), style),
     ]
@@ -68,7 +71,7 @@ struct RulesDrawing: ClickableDrawing {
           Span("".leftAligned(columns.countWidth - countText.columns)),
           Span(countText, (count > 0 ? style : .muted).markedAsChanged(if: isNew)),
         ]
-      } + [Span(columns.titleWidth > 0 ? "  " + rule.title(under: settings) : "", style)]
+      } + [Span(columns.showsNames ? "  " + rule.name : "", .muted)]
   }
 
   /// Returns whether the last step changed the rule's "accepted" count and its "blocked" count, in
@@ -135,7 +138,7 @@ struct RulesDrawing: ClickableDrawing {
       [
         Span(rule.title(under: settings), Style(.plain, .bold)),
         Span(
-          "  \(rule.source(in: settings.protocol).inlineText), \(rule.protectedProperty.phrase)",
+          "  \(rule.name), \(rule.source(in: settings.protocol).inlineText), \(rule.protectedProperty.phrase)",
           .label),
         Span(rule.requiredSettingsText.map { "; only with \($0)" } ?? "", .label),
       ],
@@ -162,33 +165,37 @@ struct RulesDrawing: ClickableDrawing {
 
 /// The column widths of the list of rules.
 struct RuleColumns {
-  let nameWidth: Int
+  let titleWidth: Int
   let sectionWidth: Int
   let protectedPropertyWidth: Int
   let countWidth: Int
-  let titleWidth: Int
+  /// Whether there is room for the names by which commands refer to the rules.
+  let showsNames: Bool
+
+  private static let longestTitle: Int = Rule.allCases.map(\.title.columns).max() ?? 0
+  private static let longestName: Int = Rule.allCases.map(\.name.columns).max() ?? 0
 
   init(width: Int) {
-    nameWidth = (Rule.allCases.map { $0.name.columns }.max() ?? 0) + 1
-    countWidth = width < 70 ? 6 : 10
-    protectedPropertyWidth = width < 60 ? 5 : 10
-    let remainingWidth = width - 7 - nameWidth - protectedPropertyWidth - 2 * countWidth
-    sectionWidth = min(max(remainingWidth, 4), 16)
-    titleWidth = max(remainingWidth - sectionWidth - 2, 0)
+    countWidth = width < 70 ? 6 : 8
+    protectedPropertyWidth = width < 60 ? 5 : 9
+    let remainingWidth = width - 7 - protectedPropertyWidth - 2 * countWidth
+    titleWidth = min(Self.longestTitle + 1, remainingWidth - 4)
+    sectionWidth = min(remainingWidth - titleWidth, 16)
+    showsNames = remainingWidth - titleWidth - sectionWidth >= Self.longestName + 2
   }
 
   var heading: String {
-    let countHeadings = countWidth < 10 ? ["ok", "block"] : ["accepted", "blocked"]
-    return "".leftAligned(7) + "rule".leftAligned(nameWidth)
+    let countHeadings = countWidth < 8 ? ["ok", "block"] : ["accepted", "blocked"]
+    return "".leftAligned(7) + "rule".leftAligned(titleWidth)
       + (sectionWidth < 8 ? "sec" : "section").leftAligned(sectionWidth)
-      + (protectedPropertyWidth < 10 ? "for" : "protects").leftAligned(protectedPropertyWidth)
+      + (protectedPropertyWidth < 9 ? "for" : "protects").leftAligned(protectedPropertyWidth)
       + countHeadings.map { $0.rightAligned(countWidth) }.joined()
-      + (titleWidth > 0 ? "  title" : "")
+      + (showsNames ? "  name" : "")
   }
 
   /// Returns the name of the property that a rule protects, abbreviated if the column is narrow.
   func label(_ protects: Rule.ProtectedProperty) -> String {
-    guard self.protectedPropertyWidth < 10 else {
+    guard self.protectedPropertyWidth < 9 else {
       return protects.rawValue.leftAligned(self.protectedPropertyWidth)
     }
     let abbreviation =

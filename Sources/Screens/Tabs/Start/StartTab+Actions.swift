@@ -30,6 +30,8 @@ enum StartTabRow: Hashable {
   case demo(Int)
   /// A question that students commonly ask, with the index of the lesson that answers it.
   case commonQuestion(CourseTopic, Int)
+  /// A heading that hides its demos until the user opens it, with their number.
+  case folder(DemoFolder, count: Int)
   case setting(Setting)
   case playbackSpeed
   case startCluster
@@ -56,7 +58,7 @@ extension StartTab {
     // that answers it.
     let otherRows: [StartTabRow] = allSections(in: scene).flatMap(\.rows).filter {
       switch $0 {
-      case .demo, .commonQuestion: false
+      case .demo, .commonQuestion, .folder: false
       default: true
       }
     }
@@ -94,6 +96,7 @@ extension StartTab {
         "\(demo.name) \(demo.title)",
         (["\(demo.kind)", demo.group.title] + demo.topics.map(\.question)).joined(separator: " ")
       )
+    case .folder(let folder, _): return (folder.title, "")
     case .setting(let setting): return (setting.keyword, setting.explanation)
     case .playbackSpeed: return ("pace", "the playback speed")
     case .startCluster: return ("start the new cluster", "")
@@ -106,7 +109,6 @@ extension StartTab {
     )
     let isOpenFileADemo = demos.contains { $0.path == openFile }
     let openFileRows = openFile.flatMap { isOpenFileADemo ? nil : [StartTabRow.file($0)] } ?? []
-    let exerciseIndices: [Int] = demos.indices.filter { demos[$0].kind == .exercise }
     // These two settings apply only when MACs are used.
     let hiddenSettings: [Setting] =
       draftConfiguration(in: scene).settings.usesMACs ? [] : [.requests, .keyRefresh]
@@ -114,25 +116,42 @@ extension StartTab {
       Self.settings.filter { !hiddenSettings.contains($0) }.map(StartTabRow.setting) + [
         .playbackSpeed, .startCluster,
       ]
-    let groups: [(title: String, rows: [StartTabRow])] = DemoGroup.nonEmptyGroups(of: demos).map {
-      ($0.group.title, $0.indices.map(StartTabRow.demo))
-    }
-    let overviewSections: [(title: String, rows: [StartTabRow])] = [
-      ("All exercises in order", exerciseIndices.map(StartTabRow.demo)),
-      ("Common questions, and the lessons that answer them", commonQuestionRows(in: scene)),
-    ]
+    let demoSections: [(title: String, rows: [StartTabRow])] = demoSections(demos)
+    let questionRows: [StartTabRow] = commonQuestionRows(in: scene)
     return (openFileRows.isEmpty ? [] : [("The open file", openFileRows)])
-      + (groups.isEmpty && openFileRows.isEmpty ? [("Lessons", [])] : groups)
-      + overviewSections.filter { !$0.rows.isEmpty } + [("Set up a new cluster", newClusterRows)]
+      + (demoSections.isEmpty && openFileRows.isEmpty ? [("Lessons", [])] : demoSections)
+      + (questionRows.isEmpty
+        ? [] : [("Common questions, and the lessons that answer them", questionRows)])
+      + [("Set up a new cluster", newClusterRows)]
+  }
+
+  /// Returns the lecture, the first lessons, the exercises, the other lessons and the folders.
+  private func demoSections(_ demos: [DemoFile]) -> [(title: String, rows: [StartTabRow])] {
+    let groups: [(group: DemoGroup, indices: [Int])] = DemoGroup.nonEmptyGroups(of: demos)
+    var sections: [(title: String, rows: [StartTabRow])] = groups.map { group, indices in
+      let lessons = indices.filter {
+        demos[$0].kind != .exercise && DemoFolder(of: demos[$0]) == nil
+      }
+      return (group.title, lessons.map(StartTabRow.demo))
+    }
+    sections.insert(
+      ("Exercises", demos.indices.filter { demos[$0].kind == .exercise }.map(StartTabRow.demo)),
+      at: groups.count { [.lectures, .introduction].contains($0.group) })
+    let folderRows: [StartTabRow] = DemoFolder.allCases.flatMap { folder -> [StartTabRow] in
+      let indices: [Int] = groups.flatMap(\.indices).filter { DemoFolder(of: demos[$0]) == folder }
+      guard !indices.isEmpty else { return [] }
+      return [.folder(folder, count: indices.count)]
+        + (openFolders.contains(folder) ? indices.map(StartTabRow.demo) : [])
+    }
+    return (sections + [("More demos", folderRows)]).filter { !$0.rows.isEmpty }
   }
 
   /// Selects the row of the demo at `path`, or the first row if that demo is not listed.
-  ///
-  /// An exercise appears both in its own section and under "All exercises in order". This method
-  /// selects the row under "All exercises in order".
   mutating func select(demoAt path: String?, in scene: Scene) {
-    let index: Int? = scene.scenarioLibrary.demos.firstIndex { $0.path == path }
-    selectedIndex = index.flatMap { rows(in: scene).lastIndex(of: .demo($0)) } ?? 0
+    let demos: [DemoFile] = scene.scenarioLibrary.demos
+    let index: Int? = demos.firstIndex { $0.path == path }
+    if let folder = index.flatMap({ DemoFolder(of: demos[$0]) }) { openFolders.insert(folder) }
+    selectedIndex = index.flatMap { rows(in: scene).firstIndex(of: .demo($0)) } ?? 0
     selectsOpenFile = false
   }
 
@@ -141,7 +160,7 @@ extension StartTab {
     let (demos, rows): ([DemoFile], [StartTabRow]) = (scene.scenarioLibrary.demos, rows(in: scene))
     hasSelectedNextDemo = true
     guard let current = demos.firstIndex(where: { $0.path == path }),
-      let row = rows.lastIndex(of: .demo(current))
+      let row = rows.firstIndex(of: .demo(current))
     else { return }
     selectedIndex =
       rows[(row + 1)...].firstIndex {
@@ -207,12 +226,13 @@ extension StartTab {
     }
   }
 
-  private func activateSelectedRow(_ context: inout ActionContext) {
+  private mutating func activateSelectedRow(_ context: inout ActionContext) {
     let scene: Scene = context.scene
     switch selectedRow(in: scene) {
     case .file(let path): context.request(.eventLoopEffect(.open(path)))
     case .demo(let index), .commonQuestion(_, let index):
       context.request(.eventLoopEffect(.open(scene.scenarioLibrary.demos[index].path)))
+    case .folder(let folder, _): openFolders.formSymmetricDifference([folder])
     case .setting(let setting):
       context.request(
         .open(SettingWindow(.cluster(setting), of: draftConfiguration(in: scene), in: scene)))

@@ -40,6 +40,8 @@ enum StartTabLine {
   case empty
   /// The message shown in a section that has no rows.
   case emptySectionMessage(String)
+
+  var isHeading: Bool { if case .heading = self { true } else { false } }
 }
 
 extension StartTabDrawing {
@@ -73,9 +75,15 @@ extension StartTabDrawing {
     let selectedLineIndex = lines.firstIndex {
       if case .row(tab.selectedIndex, _) = $0 { true } else { false }
     }
-    // When the first row is selected, keep its heading visible too.
     let row = selectedLineIndex ?? 0
-    let list: ListViewport = ListViewport(region, count: lines.count, centring: row <= 1 ? 0 : row)
+    var offset = ListViewport.startIndex(centring: row, of: lines.count, in: region.rows)
+    // Nothing stands above the exercises while one of them is selected.
+    if tab.filter.isEmpty, case .row(_, .demo(let index))? = selectedLineIndex.map({ lines[$0] }),
+      scene.scenarioLibrary.demos[index].kind == .exercise
+    {
+      offset = max(offset, lines[..<row].lastIndex(where: \.isHeading) ?? 0)
+    }
+    let list: ListViewport = ListViewport(region, count: lines.count, offset: offset)
     return ListColumn(list: list, lines: lines)
   }
 
@@ -135,6 +143,9 @@ extension StartTabDrawing {
             availableWidth + 2)),
         Span(name, Style(.key)),
       ]
+    case .folder(let folder, let count):
+      let mark: String = tab.openFolders.contains(folder) ? "-" : "+"
+      return [Span("\(mark) \(folder.title)", Style(.label, .bold)), Span(" (\(count))", .muted)]
     case .setting(let setting):
       let value = setting.text(in: tab.draftConfiguration(in: scene))
       let isChanged = value != setting.text(in: world.configuration)
@@ -265,6 +276,9 @@ extension StartTabDrawing {
           + commandLine("open \(scene.scenarioLibrary.demos[index].name)"),
         autosaveNote,
       ]
+    case .folder(let folder, _):
+      let verb: String = tab.openFolders.contains(folder) ? "hides" : "lists"
+      return [[Span("Enter \(verb) these demos. A search always includes them.")]]
     case .setting(let setting):
       return [
         [

@@ -9,6 +9,7 @@ struct StartTab: TabDefinition {
   var selectsOpenFile: Bool = false
   /// Whether the selection has moved on from the open demo, which the user has finished.
   var hasSelectedNextDemo: Bool = false
+  var openFolders: Set<DemoFolder> = []
   /// The settings for a new cluster; nil until the user changes a setting.
   var changedConfiguration: Configuration?
   private(set) var filter: SearchFilter = SearchFilter(acceptsSentences: true)
@@ -39,7 +40,7 @@ struct StartTab: TabDefinition {
       "jump to the previous section"),
     keyBinding(
       [.enter], "Enter", StartTabAction.activateSelection, "open",
-      "open the selected demo, change the selected setting, or start the new cluster",
+      "open the selected demo, heading or setting, or start the new cluster",
       command: "open again", rank: 0),
     keyBinding(
       [.character("/")], "/", StartTabAction.openByName, "by name",
