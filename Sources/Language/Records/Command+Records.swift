@@ -69,7 +69,7 @@ extension Command {
     ) { .spreadTimers(by: try $0.gapBetweenTimers()) },
     Record(
       syntax: "rule NAME off|on",
-      help: "disable a protocol rule, which can break safety, or enable it",
+      help: "disable or enable a protocol rule, for example to break safety",
       example: "rule exactly-once off"
     ) { try $0.ruleCommand() },
   ]
@@ -118,7 +118,8 @@ extension Command {
       syntax: "forge REPLICA>NODE [as REPLICA] TYPE FIELDS",
       help: "make a faulty replica forge one message",
       details: "The faulty replica signs the message with its own key.",
-      example: "forge $replica>$other COMMIT v0 n1 bogus"
+      example:
+        "forge $replica>$client REPLY v0 $client/1 bogus;forge $replica>$other COMMIT v0 n1 bogus"
     ) { .forge(try $0.forgery()) },
     Record(
       syntax: "alter MESSAGE CHANGE", help: "change a faulty sender's message in flight",

@@ -76,9 +76,8 @@ package struct Assignment: Hashable, Sendable {
 
   private var allowedCommandsText: String? {
     if namesCommands { return "only " + allowedCommands.joinedAsList() }
-    guard isGraded else { return nil }
-    guard maxCommands != nil else { return "any command but rule, advance and end-view" }
-    return "any but rule, each, advance and end-view"
+    // The shortcuts are `advance` and `end-view` and, where commands are counted, `each`.
+    return isGraded ? "no rule changes or multi-step shortcuts" : nil
   }
 
   /// Returns the reason why the assignment forbids a command; nil if the command is allowed.
