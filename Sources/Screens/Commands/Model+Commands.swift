@@ -144,7 +144,7 @@ extension Model {
     case .whereAmI:
       // While a question is unanswered, hide the last two lines. They name the next event and what
       // the cluster is waiting for, which could reveal the answer.
-      let hiddenLineCount: Int = hasOpenQuestion ? 2 : 0
+      let hiddenLineCount: Int = mayShow.answers ? 0 : 2
       window = TextWindow(
         title: "where", lines: commentary.statusReportLines.dropLast(hiddenLineCount))
     case .saveAndQuit where !scenarioLibrary.isAutosaved:

@@ -80,7 +80,7 @@ extension Scene {
 
   /// The next event could give away the answer to a question.
   fileprivate var showsNextEvent: Bool {
-    display.showsDetails && !hasOpenQuestion && !omitsDetails && mainText != .outcome
+    display.showsDetails && mayShow.answers && !omitsDetails && mainText != .outcome
   }
 
   fileprivate var commentaryRowCount: Int {

@@ -73,7 +73,7 @@ extension CommentaryDrawing {
       guard world.nextEvent == nil else { break }
       let idleText: String = "no events are pending"
       return [
-        scene.hasUnsolvedExercise || !hasHint ? idleText : appendingHint(idleText + "; ", idleHint)
+        hasHint && scene.mayShow.suggestions ? appendingHint(idleText + "; ", idleHint) : idleText
       ]
     }
     var nextWorld: World = world
@@ -101,7 +101,7 @@ extension CommentaryDrawing {
   /// A run has this in its bold line, which a pause gives to the last event.
   private var missingQuorumSentence: String? {
     guard !scene.isRunning, world.guarantee.exceedsTolerance, world.hasResentRequest,
-      !scene.hasUnsolvedExercise
+      scene.mayShow.suggestions
     else { return nil }
     return scene.statusWords(after: RunStatus.NewsPosition(after: world.step)).obstacleSentence
   }

@@ -89,7 +89,7 @@ struct CommentaryDrawing: Drawing {
 
   /// The View change tab says itself what is awaited, and the line could give away an answer.
   private var allowsWaitingLine: Bool {
-    scene.tab != .viewChange && !scene.hasOpenQuestion && !scene.isJustBeforeQuestion
+    scene.tab != .viewChange && scene.mayShow.forecasts
   }
 
   /// Returns the fullest wording of the last event that fits, and the number of skipped events.

@@ -37,16 +37,6 @@ extension Scene {
     return omits(.node(from)) || omits(.node(to))
   }
 
-  /// Whether the next lesson stop asks a question about the step that is on the screen now.
-  var isJustBeforeQuestion: Bool {
-    guard let lesson, let stop = latestStopIndex,
-      lesson.reachedStops[stop].step == history.step,
-      let start = lesson.lineIndex(ofStop: stop), let end = lesson.lineIndex(ofStop: stop + 1),
-      case .lesson(.ask) = lesson.scenario.lines[end].statement
-    else { return false }
-    return !(start..<end).contains(where: lesson.scenario.isCommand)
-  }
-
   /// The latest request of the client that the stop points at, if it points at only one.
   var pointedRequest: RequestName? {
     guard !pointedItems.isEmpty else { return nil }

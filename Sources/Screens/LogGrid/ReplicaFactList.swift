@@ -60,7 +60,7 @@ struct ReplicaFactList: Drawing {
     guard scene.followsScript else { return [] }
     let isPointedAt = scene.pointedItems.includes(.sequence(scene.focusedSequence), of: id)
     // A count of votes could give an answer away.
-    let hasVotes = showsVotes && isPointedAt && !scene.hasOpenQuestion && !scene.omits(.neededVotes)
+    let hasVotes = showsVotes && isPointedAt && scene.mayShow.answers && !scene.omits(.neededVotes)
     let fault: Fact? =
       showsVotes && world.isFaulty(id) && !world.isCrashed(id)
       ? [scene.roleLabel(id, width: width)] : nil

@@ -70,14 +70,11 @@ extension SharedState {
   /// If so, the space bar starts and pauses playback instead of advancing the lesson.
   var isSolvingExercise: Bool { !display.isPlainMode && hasUnsolvedExercise }
 
-  /// Whether an unsolved exercise is open, in which case on-screen hints must not suggest commands.
+  /// Whether an exercise is open that the user has not solved in this session.
   var hasUnsolvedExercise: Bool {
     lesson?.assignmentProgress.map { $0.attempt.assignment.isGraded && !$0.attempt.isSolved }
       == true
   }
-
-  /// Whether a wait's remedy may be shown; it could be the solution, even on the way to a task.
-  var showsRemedies: Bool { lesson?.taskStopIndex == nil || hasSolvedTask }
 
   /// Whether the open lesson or exercise is showing a graded task that the user has solved.
   var hasSolvedTask: Bool {

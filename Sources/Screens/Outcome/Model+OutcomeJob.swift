@@ -26,7 +26,7 @@ extension Model {
       let fork: OutcomeJob.Fork? = ignoresLaterCommands ? try history.forkBeforeNextCommand() : nil
       let trial: OutcomeTrial = OutcomeTrial(
         fork?.history ?? history, answering: currentQuestion, comparingWith: defaultsToCompare,
-        findsRemedies: !isExerciseUnsolved && !hasUnsolvedExercise)
+        findsRemedies: mayShow.remedies)
       workQueue.outcome = OutcomeJob(trial, to: purpose, on: fork, remark: remark)
     } catch {
       throw InputRefusal(error)

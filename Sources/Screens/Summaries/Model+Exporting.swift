@@ -84,7 +84,7 @@ extension Model {
     let scene: Scene = Scene(self, highlightsSelectedReplica: false)
     var summary: TabSummary? = scene.pointedOverlap?.summary ?? tabs[tab].summary(in: scene)
     // The notes could give away the answer to an open question.
-    if hasOpenQuestion {
+    if !mayShow.answers {
       summary?.notes.removeAll { !$0.contains(where: \.style.isHighlighted) }
     }
     return summary

@@ -13,7 +13,7 @@ struct DiagnosisCache: Sendable {
 
     init(_ state: some SharedState) {
       (branchID, step) = (state.history.branches[state.history.branch].id, state.history.step)
-      (time, findsRemedies) = (state.world.now, state.showsRemedies)
+      (time, findsRemedies) = (state.world.now, state.mayShow.remedies)
     }
   }
 
@@ -38,7 +38,7 @@ struct DiagnosisCache: Sendable {
     diagnoses = subjects.map { subject in
       let cached: Diagnosis? = diagnosis(subject, of: model)
       var diagnosis: Diagnosis =
-        cached ?? Diagnosis(subject, of: model.world, findsRemedies: model.showsRemedies)
+        cached ?? Diagnosis(subject, of: model.world, findsRemedies: model.mayShow.remedies)
       if !isInteractive {
         diagnosis.lookAhead(events: .max)
       } else if cached == nil {
@@ -59,7 +59,7 @@ extension Scene {
   /// Returns a diagnosis as far as it has got, which without a terminal is always to its end.
   func diagnosis(_ subject: Diagnosis.Subject) -> Diagnosis {
     if let cached = historyCache.diagnoses.diagnosis(subject, of: self) { return cached }
-    var diagnosis: Diagnosis = Diagnosis(subject, of: world, findsRemedies: showsRemedies)
+    var diagnosis: Diagnosis = Diagnosis(subject, of: world, findsRemedies: mayShow.remedies)
     diagnosis.lookAhead(
       events: historyCache.diagnoses.isInteractive ? DiagnosisCache.eventsBeforeFrame : .max)
     return diagnosis

@@ -16,7 +16,7 @@ extension QuorumsDrawing {
 
   /// The predicates could give away the answer to a question, and a lecture may not have defined them.
   func showsPredicates(_ content: QuorumsContent) -> Bool {
-    content.hasVotes && !scene.hasOpenQuestion && !scene.hasAudience
+    content.hasVotes && scene.mayShow.answers && !scene.hasAudience
   }
 
   /// Returns the rows that the predicates get of a region that they share with the table.

@@ -14,7 +14,7 @@ struct ViewChangeDrawing: Drawing {
     let symbols = ViewChangeFormatter.Symbols(
       done: text(glyphs.done), refused: text(glyphs.rejected), faulty: text(glyphs.faulty))
     // A forecast could give away the answer to a question.
-    let hidesForecast: Bool = scene.hasOpenQuestion || scene.isJustBeforeQuestion
+    let hidesForecast: Bool = !scene.mayShow.forecasts
     var captions: ViewChangeCaptions = ViewChangeCaptions(
       table, in: world, hidesForecast ? nil : scene.overview, formatter, symbols)
     captions.choices = tab.choices(for: table, in: scene)
