@@ -5,9 +5,6 @@ internal import PBFT
 /// The conforming types are arrays of replicas rather than single replicas. This avoids heap
 /// allocations: an array fits inline in an `any` value, but a replica does not.
 protocol ReplicaCollection {
-  /// A proposal in a replica's log, with the phase that it has reached.
-  typealias Proposal = (sequence: SequenceNumber, digest: Digest, phase: Phase)
-
   func summary(of replica: ReplicaID) -> ReplicaSummary
   func lastExecuted(of replica: ReplicaID) -> SequenceNumber
   func state(of replica: ReplicaID) -> Snapshot
@@ -22,9 +19,6 @@ protocol ReplicaCollection {
 
   /// Returns the replica's low watermark *h*; nil in protocols other than PBFT.
   func lowWatermark(of replica: ReplicaID) -> SequenceNumber?
-
-  /// Returns the replica's last stable checkpoint; nil in protocols other than PBFT.
-  func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber?
 
   /// Returns the replica's signer for its current epoch; nil in a protocol in which keys never
   /// change.
@@ -42,10 +36,6 @@ protocol ReplicaCollection {
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID,
     in protocol: ReplicationProtocol?
   ) -> Bool
-
-  /// Returns the proposals in a replica's log, in order; at most the last 200 in protocols other
-  /// than PBFT.
-  func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal]
 
   /// Returns the batch with this digest, if it is in a replica's log; nil in a user-defined
   /// protocol.
@@ -75,10 +65,6 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
   func currentTimeout(of replica: ReplicaID) -> Duration? { self[replica.index].timeout }
   func lowWatermark(of replica: ReplicaID) -> SequenceNumber? { self[replica.index].lowWatermark }
 
-  func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber? {
-    self[replica.index].stableProof.sequence
-  }
-
   func epochSigner(of replica: ReplicaID) -> Signer? { self[replica.index].signer }
   func isHandingOverState(_ replica: ReplicaID) -> Bool {
     self[replica.index].newMembersWithState != nil
@@ -89,13 +75,6 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
     in protocol: ReplicationProtocol?
   ) -> Bool {
     milestone.isReached(n, at: self[replica.index])
-  }
-
-  func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal] {
-    let pbftReplica: Replica = self[replica.index]
-    return pbftReplica.log.slots.compactMap { slot in
-      slot.prePrepare.map { (slot.sequence, $0.digest, slot.phase(in: pbftReplica.settings)) }
-    }
   }
 
   func batch(with digest: Digest) -> Batch? {
@@ -129,7 +108,6 @@ extension [AnyNode]: ReplicaCollection {
     self[replica.index].node.asBuiltInNode?.electionTimeout
   }
   func lowWatermark(of replica: ReplicaID) -> SequenceNumber? { nil }
-  func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber? { nil }
   func epochSigner(of replica: ReplicaID) -> Signer? { nil }
   func isHandingOverState(_ replica: ReplicaID) -> Bool { false }
 
@@ -142,14 +120,6 @@ extension [AnyNode]: ReplicaCollection {
       let milestoneIndex = `protocol`.flatMap({ Milestone.all(in: $0).firstIndex(of: milestone) })
     else { return false }
     return self[replica.index].node.logRow(at: n)?.cells[milestoneIndex] == .reached
-  }
-
-  func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal] {
-    let phases: [Phase] = `protocol`?.phases ?? []
-    return self[replica.index].node.truncatedSummary(ofLast: 200).logRows.compactMap { row in
-      let phase: Phase = zip(phases, row.cells).filter { $1 == .reached }.last?.0 ?? .empty
-      return row.digest.map { (row.sequence, $0, phase) }
-    }
   }
 
   func batch(with digest: Digest) -> Batch? {
