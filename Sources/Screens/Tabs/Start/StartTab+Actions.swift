@@ -28,8 +28,6 @@ enum StartTabRow: Hashable {
   case file(String)
   /// A demo, identified by its index in the library.
   case demo(Int)
-  /// A question that students commonly ask, with the index of the lesson that answers it.
-  case commonQuestion(CourseTopic, Int)
   /// A heading that hides its demos until the user opens it, with their number.
   case folder(DemoFolder, count: Int)
   case setting(Setting)
@@ -54,11 +52,9 @@ extension StartTab {
   /// During a search, returns a single section with the matching rows.
   func sections(in scene: Scene) -> [(title: String, rows: [StartTabRow])] {
     guard !filter.isEmpty else { return allSections(in: scene) }
-    // Omit the "common questions" rows, because searching for a question already finds the lesson
-    // that answers it.
     let otherRows: [StartTabRow] = allSections(in: scene).flatMap(\.rows).filter {
       switch $0 {
-      case .demo, .commonQuestion, .folder: false
+      case .demo, .folder: false
       default: true
       }
     }
@@ -90,14 +86,14 @@ extension StartTab {
   ) {
     switch row {
     case .file(let path): return (path, "")
-    case .demo(let index), .commonQuestion(_, let index):
+    case .demo(let index):
       let demo: DemoFile = scene.scenarioLibrary.demos[index]
       return (
         "\(demo.name) \(demo.title)",
         (["\(demo.kind)", demo.group.title] + demo.topics.map(\.question)).joined(separator: " ")
       )
     case .folder(let folder, _): return (folder.title, "")
-    case .setting(let setting): return (setting.keyword, setting.explanation)
+    case .setting(let setting): return (setting.keyword, "settings " + setting.explanation)
     case .playbackSpeed: return ("pace", "the playback speed")
     case .startCluster: return ("start the new cluster", "")
     }
@@ -117,11 +113,8 @@ extension StartTab {
         .playbackSpeed, .startCluster,
       ]
     let demoSections: [(title: String, rows: [StartTabRow])] = demoSections(demos)
-    let questionRows: [StartTabRow] = commonQuestionRows(in: scene)
     return (openFileRows.isEmpty ? [] : [("The open file", openFileRows)])
       + (demoSections.isEmpty && openFileRows.isEmpty ? [("Lessons", [])] : demoSections)
-      + (questionRows.isEmpty
-        ? [] : [("Common questions, and the lessons that answer them", questionRows)])
       + [("Set up a new cluster", newClusterRows)]
   }
 
@@ -182,19 +175,6 @@ extension StartTab {
       (currentSectionIndex + direction + sectionStarts.count) % sectionStarts.count]
   }
 
-  /// Returns a row for each common student question that a lesson answers.
-  ///
-  /// If several lessons answer a question, the row opens the one listed first in the library.
-  private func commonQuestionRows(in scene: Scene) -> [StartTabRow] {
-    let topics: [[CourseTopic]] = scene.scenarioLibrary.demos.map {
-      $0.kind == .lesson ? $0.topics : []
-    }
-    return CourseTopic.allCases.compactMap { topic in
-      topics.firstIndex { $0.contains(topic) }
-        .map { .commonQuestion(topic, $0) }
-    }
-  }
-
   /// Returns the selectable rows that the tab currently lists, in display order.
   func rows(in scene: Scene) -> [StartTabRow] { sections(in: scene).flatMap(\.rows) }
 
@@ -230,7 +210,7 @@ extension StartTab {
     let scene: Scene = context.scene
     switch selectedRow(in: scene) {
     case .file(let path): context.request(.eventLoopEffect(.open(path)))
-    case .demo(let index), .commonQuestion(_, let index):
+    case .demo(let index):
       context.request(.eventLoopEffect(.open(scene.scenarioLibrary.demos[index].path)))
     case .folder(let folder, _): openFolders.formSymmetricDifference([folder])
     case .setting(let setting):

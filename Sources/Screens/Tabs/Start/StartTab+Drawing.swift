@@ -131,18 +131,6 @@ extension StartTabDrawing {
     switch row {
     case .file(let path): return [Span("\(path)  ", Style(.key)), currentlyOpenLabel]
     case .demo(let index): return spans(scene.scenarioLibrary.demos[index], width)
-    case .commonQuestion(let commonQuestion, let index):
-      let name = label(scene.scenarioLibrary.demos[index])
-      let availableWidth = max(width - name.columns - 2, 0)
-      return [
-        Span(
-          commonQuestion.question.truncated(
-            toColumns: availableWidth, ellipsis: text(glyphs.ellipsis)
-          )
-          .leftAligned(
-            availableWidth + 2)),
-        Span(name, Style(.key)),
-      ]
     case .folder(let folder, let count):
       let mark: String = tab.openFolders.contains(folder) ? "-" : "+"
       return [Span("\(mark) \(folder.title)", Style(.label, .bold)), Span(" (\(count))", .muted)]
@@ -265,15 +253,6 @@ extension StartTabDrawing {
           : "Enter opens the \(demo.kind == .lecture ? "lecture" : "demo"). "
       return [
         title, [Span(enterHint)] + commandLine(isOpen ? "open again" : "open \(demo.name)"),
-        autosaveNote,
-      ]
-    case .commonQuestion(let commonQuestion, let index):
-      let citationText =
-        commonQuestion.section.isEmpty ? "" : " (section \(commonQuestion.section) of the paper)"
-      return [
-        [Span(commonQuestion.question, Style(.plain, .bold)), Span(citationText, .muted)],
-        [Span("Enter opens the lesson. ")]
-          + commandLine("open \(scene.scenarioLibrary.demos[index].name)"),
         autosaveNote,
       ]
     case .folder(let folder, _):
