@@ -124,8 +124,9 @@ final class Scene: SharedState {
     if replica.index >= totalReplicaCount { cursor.replica = ReplicaID(0) }
   }
 
-  /// Makes the scene that of free play, with nothing pointed at or left out.
-  func leaveOutLesson() {
+  /// Shows the logs as in free play, and saves the replay that collects the messages.
+  func prepareForLogsAlone() {
+    messageLog = MessageDiagramLog()
     lessonDisplay = LessonDisplaySettings()
     followsScript = false
     pointedItems = LessonHighlights([], in: world)

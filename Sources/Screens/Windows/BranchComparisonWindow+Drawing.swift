@@ -50,9 +50,9 @@ struct BranchComparisonDrawing: Drawing {
     for digest in otherLabels { labels.insert(digest) }
     return sides.map {
       let branchScene = Scene(
-        scene, highlightsSelectedReplica: false, showing: ($0.history, $0.messages, nil),
+        scene, highlightsSelectedReplica: false, showing: ($0.history, MessageDiagramLog(), nil),
         requestLabels: labels)
-      branchScene.leaveOutLesson()
+      branchScene.prepareForLogsAlone()
       return branchScene
     }
   }

@@ -1,5 +1,4 @@
 internal import Cells
-internal import Evidence
 internal import PBFT
 internal import Simulation
 
@@ -7,13 +6,11 @@ internal import Simulation
 struct ComparedBranch: Sendable {
   let moment: Moment
   private(set) var history: History
-  private(set) var messages: MessageDiagramLog = MessageDiagramLog()
 
   init(_ moment: Moment, in history: History) {
     self.moment = moment
     self.history = history
     self.history.go(to: moment.branch, step: moment.step)
-    messages.update(from: self.history)
   }
 }
 
