@@ -41,6 +41,10 @@ package indirect enum PromptCommand: Hashable, Sendable {
     if let command = try parser.parseIfNext(ClassroomCommand.table) {
       return .classroom(command, start.restOfLine())
     }
+    if parser.nextIs("undo-last") {
+      parser.skip()
+      return .screen(.withoutArguments(.undo))
+    }
     if let command = try parser.parseIfNext(ScreenCommand.table) { return .screen(command) }
     if let command = try parser.parseIfNext(SearchCommand.table) { return .search(command) }
     return .statement(try parser.statement())

@@ -52,8 +52,9 @@ package enum ScreenCommand: Hashable, Sendable {
       .timeTravel: [
         record(
           .undo, "undo your last command, such as a fault or a request",
-          details: "`undo-last` is the same command. To go back in time instead, use `back`."),
-        record(.redo, "reverse the undo that has just been made"),
+          details: "`undo-last` is the same command. To go back in time instead, use `back`.",
+          after: "crash $replica"),
+        record(.redo, "reverse the undo that has just been made", after: "crash $replica;undo"),
         record(.replay, "run again from step 0"),
         record(.questions, "list this session's what-if questions"), playAnswerRecord,
       ],
@@ -128,10 +129,10 @@ package enum ScreenCommand: Hashable, Sendable {
   ]
 
   private static func record(
-    _ command: SimpleCommand, _ help: String, details: String? = nil,
+    _ command: SimpleCommand, _ help: String, details: String? = nil, after setUp: String = "",
     needs requirement: Requirement? = nil
   ) -> Record {
-    Record(command.rawValue, help: help, details: details, needs: requirement) {
+    Record(command.rawValue, help: help, details: details, after: setUp, needs: requirement) {
       .withoutArguments(command)
     }
   }

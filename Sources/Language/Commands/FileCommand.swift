@@ -29,7 +29,9 @@ package enum FileCommand: Hashable, Sendable {
 
   private static let records: [CommandRecord<Self>] = [
     CommandRecord(
-      syntax: "world SETTING=VALUE ...", help: "start a new cluster with these settings",
+      syntax: "world SETTING=VALUE ...",
+      help: "start a cluster with another number of replicas or settings",
+      details: "n is the cluster size.",
       example: "world n=7 seed=3"
     ) {
       $0.offerSettings()
@@ -37,11 +39,12 @@ package enum FileCommand: Hashable, Sendable {
       return .world(try $0.settings(base: Configuration(), at: $0.previous))
     },
     CommandRecord(
-      syntax: "open DEMO;open \"FILE\";open again", help: "open another demo, scenario or session",
+      syntax: "open DEMO;open \"FILE\";open again",
+      help: "open a lesson, a scenario file or a saved session",
       details:
         "A lesson's number is enough. `open again` restarts the current file. On the screen or in a lecture, "
         + "`reload` reads the file again and stays at the current stop.",
-      example: "open 2-primary-crash;open again"
+      example: "open \"session.pbft\";open 2-primary-crash;open again"
     ) { try $0.parseOpenArgument() },
     CommandRecord(
       syntax: "save \"FILE\"", help: "save the session to a file", example: "save \"session.pbft\""

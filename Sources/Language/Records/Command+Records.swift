@@ -69,7 +69,7 @@ extension Command {
     ) { .spreadTimers(by: try $0.gapBetweenTimers()) },
     Record(
       syntax: "rule NAME off|on",
-      help: "disable or enable a protocol rule, for example to break safety",
+      help: "disable or enable a protocol rule",
       example: "rule exactly-once off"
     ) { try $0.ruleCommand() },
   ]

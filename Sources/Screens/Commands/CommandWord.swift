@@ -69,7 +69,7 @@ enum CommandWord: String, CaseIterable {
     case .whatIf:
       entry(
         with: "lose new",
-        "apply the entry that fits all these words, or else list the nearest ones; then type `outcome`"
+        "ask a question in a few words, or list the nearest entries; then type `outcome`"
           + " (after an outcome, you can add `\(Model.duringQuestionSuffix)`)", .shared)
     case .takeBack:
       entry(

@@ -69,6 +69,9 @@ struct PromptDrawing: Drawing {
       return Span(scene.asciiIfNeeded(rejection + pasteFailureSuffix), .fault)
     }
     if let preview = reconfigurationPreview { return Span(scene.asciiIfNeeded(preview)) }
+    if prompt.isExample {
+      return Span("Enter: run  type to replace the arguments  Esc: close", .muted)
+    }
     return Span(
       itemCount == 0
         ? "Enter: run  Esc: close"

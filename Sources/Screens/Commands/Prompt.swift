@@ -22,6 +22,9 @@ package struct Prompt: Hashable, Sendable {
   /// Whether the key for notes has opened the prompt, so that quotation marks are part of the text.
   var isForNote: Bool = false
 
+  /// Whether the line is an example that the user has not edited, whose arguments typing replaces.
+  var isExample: Bool = false
+
   /// What the key for notes puts into the prompt.
   static let startOfNote: String = "note \""
 
@@ -41,6 +44,8 @@ package struct Prompt: Hashable, Sendable {
   static let maxBytes = Note.maxTextLength + 8
 
   mutating func insert(_ text: String) {
+    // A space adds to an example, as for the options of `export`.
+    if isExample, text != " " { editor = LineEditor(self.text.prefix { $0 != " " } + " ") }
     for character in text {
       guard self.text.utf8.count + character.utf8.count <= Self.maxBytes else { break }
       if !character.isNewline { editor.insert(character) }
@@ -68,6 +73,7 @@ package struct Prompt: Hashable, Sendable {
   mutating func edit(with key: Key) {
     let oldText: String = text
     if editor.edit(with: key) { selectedIndex = nil }
+    isExample = false
     if text != oldText { clearSelectionAndErrors() }
   }
 
@@ -87,6 +93,7 @@ package struct Prompt: Hashable, Sendable {
 
   private mutating func clearSelectionAndErrors() {
     selectedIndex = nil
+    isExample = false
     error = nil
     rejectionReason = nil
     pasteFailureNote = nil

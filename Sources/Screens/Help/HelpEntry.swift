@@ -18,7 +18,7 @@ struct HelpEntry: Sendable {
   static let all: [HelpEntry] = {
     var commands: [CommandGuide] = CommandGuide.ofAllRecords.filter { !$0.isFileOnly }
     let actions: [HelpEntry] = KeyTable.table.enumerated().map { index, binding in
-      let guide = commands.firstIndex(where: binding.isSameAs).map { commands.remove(at: $0) }
+      let guide = binding.indexOfSameCommand(in: commands).map { commands.remove(at: $0) }
       return HelpEntry(
         bindingIndex: index, guide: guide, name: binding.shortTitle,
         summary: binding.actionDescription, heading: binding.group.title)
@@ -66,9 +66,10 @@ struct HelpEntry: Sendable {
 
 extension KeyBinding {
   /// A command with arguments can do more than a key, so it gets a line of its own.
-  fileprivate func isSameAs(_ guide: CommandGuide) -> Bool {
-    group.tab == nil && [name, command].contains(guide.name)
-      && (!guide.takesArguments || action == .save)
+  fileprivate func indexOfSameCommand(in guides: [CommandGuide]) -> Int? {
+    guard group.tab == nil else { return nil }
+    let names: [String?] = [name, command]
+    return guides.firstIndex { names.contains($0.name) && (!$0.takesArguments || action == .save) }
   }
 }
 
@@ -81,8 +82,11 @@ extension Model {
       }
       return try closePromptAndPerform(binding.action)
     }
-    let example: String? = entry.example(in: world)
-    openPrompt(example ?? entry.name)
-    return example == nil ? try submitPrompt() : .none
+    if let example = entry.example(in: world) {
+      openPrompt(example: example)
+      return .none
+    }
+    openPrompt(entry.name)
+    return try submitPrompt()
   }
 }

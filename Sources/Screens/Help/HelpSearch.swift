@@ -7,13 +7,14 @@ enum HelpSearch {
   /// The words of one part of an entry, and the points that a match earns there.
   private struct Field: Sendable {
     let words: [String]
+    /// The stems of the words, and each pair of neighbouring stems.
     let stems: Set<String>
     let points: Int
 
     init(_ texts: [String?], points: Int) {
       let text: String = texts.compactMap(\.self).joined(separator: " ")
       words = SearchTerms.words(in: text)
-      stems = Set(SearchTerms.stems(in: text))
+      stems = SearchTerms.terms(of: SearchTerms.stems(in: text))
       self.points = points
     }
 
@@ -24,7 +25,31 @@ enum HelpSearch {
     }
   }
 
-  /// The fields of each of `HelpEntry.all`, with the names first.
+  /// The typed words, without those such as "the" unless there are no others.
+  private struct Query {
+    let terms: [(word: String, stem: String?)]
+    let pairs: [String]
+
+    init(_ text: String) {
+      let words: [String] = SearchTerms.words(in: text)
+      let significant: [String] = words.filter { !SearchTerms.ignoredWords.contains($0) }
+      terms = (significant.isEmpty ? words : significant).map {
+        ($0, SearchTerms.stems(in: $0).first)
+      }
+      pairs = SearchTerms.terms(of: SearchTerms.stems(in: text)).filter(SearchTerms.isPair)
+    }
+
+    /// Each word counts in its best field, and words that stand together in the entry count more.
+    func score(of fields: [Field]) -> (wordCount: Int, points: Int) {
+      let points: [Int] = terms.map { term in
+        fields.map { $0.points(for: term.word, stem: term.stem) }.max() ?? 0
+      }
+      let pairCount: Int = pairs.count { pair in fields.contains { $0.stems.contains(pair) } }
+      return (points.count { $0 > 0 }, points.reduce(0, +) + 5 * pairCount)
+    }
+  }
+
+  /// The fields of each of `HelpEntry.all`.
   private static let fields: [[Field]] = HelpEntry.all.map { entry in
     let binding: KeyBinding? = entry.binding(in: .standard)
     return [
@@ -40,28 +65,23 @@ enum HelpSearch {
   /// An entry whose key or name is the whole text comes before the others.
   static func entries(matching text: String, in state: some SharedState) -> [HelpEntry] {
     let typed: String = text.trimmed
-    let allWords: [String] = SearchTerms.words(in: typed)
-    let significant: [String] = allWords.filter { !SearchTerms.ignoredWords.contains($0) }
-    let terms = (significant.isEmpty ? allWords : significant).map {
-      (word: $0, stem: SearchTerms.stems(in: $0).first)
-    }
+    guard !typed.isEmpty else { return HelpEntry.all.filter { $0.isAvailable(in: state) } }
+    let query = Query(typed)
     let scored = zip(HelpEntry.all, fields).filter { $0.0.isAvailable(in: state) }.map {
       entry, fields in
-      let points: [Int] = terms.map { term in
-        fields.map { $0.points(for: term.word, stem: term.stem) }.max() ?? 0
-      }
+      let score = query.score(of: fields)
       // The keys of other tabs are seldom meant.
-      let isOnOtherTab: Bool = entry.binding(in: state.keys)?.group.tab ?? state.tab != state.tab
-      return (
-        entry: entry, wordCount: points.count { $0 > 0 },
-        points: points.reduce(isOnOtherTab ? -3 : 0, +)
-      )
+      let penalty: Int = isOnOtherTab(entry, in: state) ? 3 : 0
+      return (entry: entry, wordCount: score.wordCount, points: score.points - penalty)
     }
-    guard !typed.isEmpty else { return scored.map(\.entry) }
     let wordCount: Int = max(scored.map(\.wordCount).max() ?? 0, 1)
     let named = scored.filter { isNamed($0.entry, typed, in: state) }
     let others = scored.filter { $0.wordCount == wordCount && !isNamed($0.entry, typed, in: state) }
     return (named + others.sorted { $0.points > $1.points }).map(\.entry)
+  }
+
+  private static func isOnOtherTab(_ entry: HelpEntry, in state: some SharedState) -> Bool {
+    entry.binding(in: state.keys)?.group.tab.map { $0 != state.tab } ?? false
   }
 
   private static func isNamed(_ entry: HelpEntry, _ text: String, in state: some SharedState)
@@ -73,7 +93,7 @@ enum HelpSearch {
     let hasKey: Bool = binding.label.split(separator: " ").contains {
       text.count == 1 ? $0 == text : $0.lowercased() == text.lowercased()
     }
-    return binding.group.tab ?? state.tab == state.tab
+    return !isOnOtherTab(entry, in: state)
       && (hasKey || [binding.name, entry.name].contains(text.lowercased()))
   }
 }

@@ -11,7 +11,8 @@ package enum KeyTable {
   private static let replicaBindings = [
     KeyBinding(
       "b", .faultMenu, "what if",
-      "ask what if: find a fault, a rule to disable, a cluster or a lesson", "type to search",
+      "ask what if: any fault, a way to break safety, a new cluster",
+      "type a few words, such as \"lose replies\" or \"safety\"",
       in: .replica,
       footerPriority: 0
     ).withNameInSettingsFile("faults"),
@@ -175,7 +176,8 @@ package enum KeyTable {
     ).allowedToBeUnbound,
     KeyBinding(
       "F", .searchForAttack, "find attack",
-      "search for faults that break safety, starting from this step", "Esc stops the search",
+      "search for an attack that violates agreement, starting from this step",
+      "disable a rule first; Esc stops the search",
       in: .general, command: "search violated agreement", footerPriority: 17
     ).allowedToBeUnbound,
     KeyBinding(
@@ -257,11 +259,11 @@ extension KeyTable {
       .allowedToBeUnbound,
     KeyBinding(
       [.pageDown, .control("n")], "PgDn Ctrl-N", .pageUpOrDown(1), "next page",
-      "go to the next stop of a lesson or an outcome, or else step forward",
+      "go to a lesson's or an answer's next stop, or step forward",
       in: .playback),
     KeyBinding(
       [.pageUp, .control("p")], "PgUp Ctrl-P", .pageUpOrDown(-1), "page back",
-      "go to the previous stop of a lesson or an answer, or else step back", in: .playback),
+      "go to a lesson's or an answer's previous stop, or step back", in: .playback),
     KeyBinding(
       "]", .next(.phase), "phase", "jump to the next phase of a request", in: .playback,
       command: "next phase", footerPriority: 7),

@@ -58,10 +58,16 @@ extension Model {
   }
 
   /// Opens the command prompt with `text` already typed.
-  package mutating func openPrompt(_ text: String) {
+  mutating func openPrompt(_ text: String) {
     prompt = Prompt()
     prompt.replace(with: text)
     setOverlay(.prompt)
+  }
+
+  /// Opens the command prompt with a whole command, whose arguments the user may type over.
+  package mutating func openPrompt(example: String) {
+    openPrompt(example)
+    prompt.isExample = true
   }
 
   mutating func openActionsMenu() throws(InputRefusal) {

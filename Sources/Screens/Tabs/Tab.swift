@@ -13,7 +13,7 @@ package struct Tab: Sendable, CaseIterable {
   package static let compare: Tab = Tab(CompareTab.self)
   package static let start: Tab = Tab(StartTab.self)
 
-  /// All tabs, in the order of the tab bar.
+  /// All tabs, in the order in which lists have them.
   package static let allCases: [Tab] = [
     .cluster, .network, .diagram, .ladder, .quorums, .viewChange, .message, .rules, .timeline,
     .compare, .start,

@@ -36,7 +36,7 @@ extension EventLoop {
       number += 1
       name = "session-\(number).pbft"
     }
-    model.openPrompt(FileCommand.save(name).text)
+    model.openPrompt(example: FileCommand.save(name).text)
   }
 
   /// What `grade` gives the session, if that is an exercise.

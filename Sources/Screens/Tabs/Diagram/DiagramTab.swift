@@ -21,7 +21,7 @@ struct DiagramTab: TabDefinition {
       rank: 1),
     keyBinding(
       [.down, .character("j")], "↓ j", DiagramAction.moveSelection(1), "later",
-      "show the next request or view change; after the last, always show the newest", rank: 2),
+      "show the next request or view change, and then the newest", rank: 2),
     keyBinding(
       [.character("/")], "/", DiagramAction.switchAxis, "time",
       "switch between a time axis and one column per phase", rank: 0

@@ -56,7 +56,7 @@ struct MessageTab: TabDefinition {
       "select the next recipient's copy, then the next message", rank: 2),
     keyBinding(
       [.tab, .backTab], "Tab", MessageAction.switchPane, "details",
-      "switch the arrow keys between scrolling the details and selecting a copy",
+      "switch the arrow keys between the details and the copies",
       rank: 2),
   ]
 

@@ -12,7 +12,7 @@ struct NetworkTab: TabDefinition {
   static let keys: [KeyBinding] = [
     keyBinding(
       [.character("/")], "/", NetworkAction.moveLinkSelection(1), "link",
-      "select the next link, to delay it, cut it, hold its messages back or heal it"
+      "select the next link, to delay, cut, hold or heal it"
     ).allowedToBeUnbound,
     keyBinding(
       [.character("\\")], "\\", NetworkAction.moveLinkSelection(-1), "link back",

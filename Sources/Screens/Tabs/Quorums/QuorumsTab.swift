@@ -29,11 +29,11 @@ struct QuorumsTab: TabDefinition {
     ),
     keyBinding(
       [.down, .character("j")], "↓ j", QuorumsAction.changeSequenceNumber(1), "seq",
-      "show the next sequence number; after the last, follow the one in progress",
+      "show the next sequence number, and then the one in progress",
       rank: 10),
     keyBinding(
       [.character("/")], "/", QuorumsAction.selectNextVote, "vote",
-      "select and explain the next vote at the selected replica; after the last, show the missing votes",
+      "explain the replica's next vote, and then the missing ones",
       rank: 11
     ).withNameInSettingsFile("quorums-lamp"),
   ]
