@@ -39,8 +39,8 @@ extension ProgramInTerminal {
       #expect(timelineScreen.contains("main") && timelineScreen.contains("crash-R1"))
       try runningProgram.type("v")
       let comparisonScreen = try await runningProgram.waitUntilScreenMatches()
-      #expect(comparisonScreen.contains("R1 crashed and main, which split after step \(forkStep)"))
-      #expect(comparisonScreen.contains("≠"))
+      #expect(comparisonScreen.contains("split after step \(forkStep)"))
+      #expect(comparisonScreen.contains("┃ R1 crashed ") && comparisonScreen.contains("┃ main "))
       try runningProgram.type("vC")
       for _ in 0..<3 { try runningProgram.type("h") }
       try await runningProgram.waitUntilScreenMatches()

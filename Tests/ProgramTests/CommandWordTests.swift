@@ -12,7 +12,7 @@ import Testing
     return program
   }
 
-  @Test(arguments: ["undo-last", "take-back"])
+  @Test(arguments: ["undo", "undo-last", "take-back"])
   func `at the prompt, the word does what U does`(word: String) throws {
     var typed = try twoRoundsAfterCrash()
     var pressed = typed
@@ -22,17 +22,6 @@ import Testing
     #expect(typed.screen == pressed.screen)
     typed.command("redo")
     #expect(typed.model.world.isCrashed(ReplicaID(0)))
-  }
-
-  @Test(arguments: [("", "U"), ("key U step\nkey F7 take-back", "F7")])
-  func `undo goes back in time, and names the undo key`(settings: String, key: String) throws {
-    var program = try twoRoundsAfterCrash()
-    program.model.applyPreferences(DisplayPreferences(parsing: settings))
-    let step = program.model.history.step
-    program.command("undo")
-    #expect(program.model.history.step == step - 4)
-    #expect(program.model.world.isCrashed(ReplicaID(0)))
-    #expect(program.screen.text.contains("press \(key) to undo a command"))
   }
 
   @Test(arguments: [

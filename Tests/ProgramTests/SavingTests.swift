@@ -19,6 +19,22 @@ extension ProgramInTerminal {
       #expect(try String(contentsOfFile: path, encoding: .utf8).contains("Seq 1 in view 0"))
     }
 
+    @Test func `Ctrl-S offers a free file name, and leaves other files alone`() async throws {
+      let folder = NSTemporaryDirectory() + "pbftscope-save-\(UUID().uuidString)"
+      try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+      defer { try? FileManager.default.removeItem(atPath: folder) }
+      try "mine".write(toFile: folder + "/session.pbft", atomically: false, encoding: .utf8)
+      let terminal = try Tmux(columns: 80, rows: 24)
+      try terminal.run("cd '\(folder)'")
+      try terminal.runProgram()
+      try await terminal.waitForText("? help")
+      try terminal.press("C-s")
+      try await terminal.waitForText(": save \"session-2.pbft\"")
+      try terminal.press("Enter")
+      try await terminal.waitForText("saved: session-2.pbft")
+      #expect(try String(contentsOfFile: folder + "/session.pbft", encoding: .utf8) == "mine")
+    }
+
     @Test func `a saved session reopens at the step where it was saved`() async throws {
       var runningProgram = try await MirroredTerminal.launch(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)

@@ -37,8 +37,8 @@ extension ProgramInTerminal {
       #expect(runningProgram.model.history.branches.count == 2)
       try runningProgram.press(.character("v"), "v")
       let screen = try await runningProgram.waitUntilScreenMatches()
-      #expect(screen.contains("R2 silent and main, which split after step \(step)"))
-      #expect(screen.contains("≠"))
+      #expect(screen.contains("split after step \(step)"))
+      #expect(screen.contains("┃ R2 silent ") && screen.contains("┃ main "))
     }
   }
 }

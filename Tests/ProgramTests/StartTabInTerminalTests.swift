@@ -39,7 +39,7 @@ extension ProgramInTerminal {
 
       // Open the Start tab, and move to its section of cluster settings.
       try terminal.type("SE")
-      try terminal.press("Tab", "Tab")
+      try terminal.press("BTab", "BTab", "BTab")
       try await terminal.waitForText("►n ")
       try terminal.press("Enter")
       try await terminal.waitForText("f = 2, a quorum is 5")

@@ -35,6 +35,7 @@ import Testing
     Place(owner: "WhatIfWindow", opening: "b↓↓↓⇥⇥", exempt: ":"),
     Place(owner: "WhatIfWindow", opening: "b↓↓↓⇥⇥1", exempt: ":"),
     Place(owner: "HelpWindow", opening: "?"), Place(owner: "HelpWindow", opening: "?un"),
+    Place(owner: "LegendWindow", opening: "K"),
     Place(owner: "FaultListWindow", opening: "⌫"), Place(owner: "FaultListWindow", opening: "⌫cr"),
     Place(owner: "ActionsMenu", opening: "\n/"), Place(owner: "ActionsMenu", opening: "\n/re"),
     Place(owner: "PartsWindow", opening: "OJr"),

@@ -41,10 +41,10 @@ import Testing
       initialScreen.contains("Start here") && initialScreen.contains("►Lesson 1 "),
       "\(initialScreen)")
     #expect(try screen("down down down down").contains("►Lesson 9 "))
-    #expect(try screen("tab").contains("►Lesson 7 "))
-    #expect(try screen("E").contains("All exercises in order"))
-    #expect(try screen("E tab tab").contains("►n "))
-    #expect(try screen("E tab tab tab tab down") == initialScreen)
+    #expect(try screen("tab").contains("►Exercise 1 "))
+    #expect(try screen("E tab").contains("►Lesson 7 "))
+    #expect(try screen("shift-tab shift-tab").contains("►n "))
+    #expect(try screen("shift-tab shift-tab tab tab down") == initialScreen)
   }
 
   @Test func `the --help output lists the subcommands in groups and gives examples`() throws {

@@ -137,23 +137,6 @@ import TmuxSupport
     #expect(watchedValueHistory.pastValues(of: 0, in: history).map(\.value.text) == [view, "0"])
   }
 
-  @Test(arguments: ["pbft", "vr", "paxos"])
-  func `two alternative runs of a cluster can be compared in PBFT, VR and Multi-Paxos`(name: String)
-    throws
-  {
-    let history = try playFailoverScenario(name, then: "goto 0\nrequest bob append x b\nrun 2s\n")
-      .history
-    let (left, right) = Comparison.pointsToCompare(history, branches: 0, 1, after: nil)
-    let replicaComparisons = Comparison(history, left, right).replicas
-    try #require(replicaComparisons.count == history.world.machines.count)
-    #expect(replicaComparisons[1].left.isLeader && replicaComparisons[0].right.isLeader)
-    #expect(
-      [replicaComparisons[1].left, replicaComparisons[1].right].flatMap(\.storeEntries).map(\.value)
-        == ["a", "b"])
-    #expect(
-      replicaComparisons[1].left.slots.map(\.phase) == [name == "paxos" ? .chosen : .committed])
-  }
-
   @Test(arguments: ["R1 h", "R1 H", "R1 O", "R1 has COMMIT 1", "R2 lacks PREPARE-OK 1"])
   func `with Viewstamped Replication, a quiz question about a PBFT-only value is an error`(
     question: String

@@ -10,8 +10,28 @@ import Testing
 @Suite struct `Moves in time in a submission` {
   private static let lines = [
     "outcome", "round", "phase", "forward", "next view", "step 3", "run 30ms", "back", "back round",
-    "back 10ms", "undo", "undo", "redo", "crash R0", "isolate R1", "heal", "request bob get x",
+    "back 10ms", "crash R0", "isolate R1", "heal", "request bob get x",
   ]
+
+  @Test(arguments: [
+    ("step 8\nundo", 0), ("step 8\nundo\nredo", 8), ("step 8\nback\nundo", 6),
+    ("step 8\nundo that", 7),
+    ("step 8\nundo-last", 7), ("step 8\nundo 3 steps", 5), ("step 2\nstep 8; undo", 2),
+  ])
+  func `undo and redo only move in time`(text: String, steps: Int) throws {
+    let exercise = try Exercise(
+      Scenario(parsing: "request alice get x\ntask \"t\"\ngoal R2 crashed\n"))
+    var run = SubmissionRun(exercise)
+    for line in text.split(separator: "\n") {
+      let written = Submission.WrittenLine(number: 1, text: String(line))
+      for part in AnswerReader.separatingDependentCommands(of: written, in: run.history.world) {
+        let readings = AnswerReader([]).readings(
+          of: part, in: run.history.world, searchesSentences: false)
+        run.play(readings[0].actions.map { .init(number: 1, action: $0) })
+      }
+    }
+    #expect(run.history.step == exercise.history.step + steps)
+  }
 
   @Test(arguments: [
     "world n=4", "world n=16", "world auth=macs", "world protocol=vr", "world protocol=paxos",
@@ -27,7 +47,7 @@ import Testing
     for seed in Seeds.sweep(1...3) {
       var random = SplitMix64(seed)
       let lines =
-        ["step 8", "undo", "redo", "back", "undo"]
+        ["step 8", "back"]
         + (0..<12).compactMap { _ in Self.lines.randomElement(using: &random) }
       let input = try scratch.file("\n" + lines.map { "\($0)\nwhere\n" }.joined(), "input.txt")
       let output = try Program.run("\(file) --plain < \(input)").output

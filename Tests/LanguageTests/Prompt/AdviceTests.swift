@@ -8,10 +8,10 @@ import Testing
 
 @Suite struct `Advice for invalid or ambiguous prompt input` {
   @Test(arguments: [
-    ("slow", "delay R1>* 500ms"), ("slow R2", "delay R2>* 500ms"),
+    ("slow", "delay R1>R0 500ms"), ("slow R2", "delay R2>* 500ms"),
     ("delay R0 R1", "delay R0>R1 500ms"),
     ("delay R0 R1 5", "delay R0>R1 5s"), ("delay R0>R1 1,5s", "delay R0>R1 1.5s"),
-    ("delay R0 1,5s", "delay R0>* 500ms"), ("R0->R1", "delay R0>R1 500ms"), ("run 10", "run 10s"),
+    ("delay R0 1,5s", "delay R0>R1 500ms"), ("R0->R1", "delay R0>R1 500ms"), ("run 10", "run 10s"),
     ("make R2 byzantine", "equivocate R2"), ("view change", "force view change"),
     ("timeout R2", "fire R2 view-change"), ("partition R0 R1", "partition R2 R3 | R0 R1"),
     ("partition R0 R1 R2 R3", "partition R0 R1 | R2 R3"), ("drop R1", "cut R1>*"),

@@ -103,7 +103,9 @@ private struct CompletionWalk {
     if let kind = Message.Kind(rawValue: word.uppercased()), offers.contains("REQUEST") {
       return !Message.Kind.all(in: other ?? world.settings.protocol).contains(kind)
     }
-    return word == "beside" || (word == "empty" && offers.contains("executed"))
+    // The first two are other names of keywords that are offered.
+    return word == "beside" || word == "undo-last"
+      || (word == "empty" && offers.contains("executed"))
   }
 
   /// Whether some choice of further completions makes the line valid.

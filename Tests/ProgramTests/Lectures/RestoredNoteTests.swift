@@ -32,7 +32,7 @@ import Testing
     var program = try HeadlessProgram()
     program.model.display.isPlainMode = true
     #expect(
-      program.enter("note \"First\"", "note \"Second\"").contains("`undo-last` brings it back"))
+      program.enter("note \"First\"", "note \"Second\"").contains("`undo` brings it back"))
     #expect(program.enter("undo-last").contains("restored the note \"First\""))
   }
 

@@ -53,7 +53,7 @@ import Testing
     ("key Esc quit", 5, #""Esc" is not a key that can be bound"#), ("key F13 quit", 5, "F2 to F12"),
     ("key x drop\nkey x step", 5, "x is already bound on line 1"),
     ("theme mono\ntheme light", 1, "theme is already set on line 1"),
-    ("key k up", 5, "k was the only key for state (expected a line such as `key @ state`)"),
+    ("key k up", 5, "k was the only key for state (expected a line such as `key $ state`)"),
     ("theme \"light", 7, "this quotation mark is never closed"),
     ("t\u{0}heme", 2, "the control character U+0000 is not allowed"),
   ])
@@ -77,12 +77,13 @@ import Testing
     }
   }
 
-  @Test func `the settings file can refer to an action by its label in the command palette`() {
+  @Test func `the settings file can refer to an action with spaces in its name`() {
     for entry in KeyTable.table where entry.group.tab == nil && entry.name?.contains("-") == true {
       guard entry.name?.hasPrefix("page-") == false,
         ![.nextPane, .previousPane].contains(entry.action)
       else { continue }
-      let preferences = DisplayPreferences(parsing: "key F12 \(entry.shortTitle)")
+      let preferences = DisplayPreferences(
+        parsing: "key F12 \(entry.name?.replacing("-", with: " ") ?? "")")
       #expect(preferences.keys.action(for: .function(12)) == entry.action, "\(entry.shortTitle)")
     }
   }
@@ -111,12 +112,11 @@ import Testing
     driver.press(.function(6), .right, .character("l"))
     #expect(driver.model.history.step == step + 3)
     driver.press(.character("?"))
-    #expect(driver.text.containsWords("F6 Step forward"))
     driver.type("forward")
     #expect(driver.shows("F6 →"))
     driver.press(.escape)
     driver.type(":forward")
-    #expect(driver.text.contains(#/forward +F6/#))
+    #expect(driver.text.contains(#/F6 → +step to the next/#))
   }
 
   @Test func `a rebound key performs its new action instead of its default one`() throws {
@@ -160,7 +160,7 @@ import Testing
     var driver = try driver(lines.joined(separator: "\n"))
     #expect(driver.shows("F1 help") && driver.shows("Ctrl-C quit"))
     driver.press(.function(1))
-    #expect(driver.shows("Keys and legend"))
+    #expect(driver.shows("Help (type to search"))
     driver.press(.escape)
     #expect(driver.model.tabTakesKeys && driver.press(.control("c")) == .quit)
   }
@@ -191,7 +191,7 @@ import Testing
   @Test func `the help and the jump menu name the user's keys`() throws {
     var driver = try driver("key F6 run\nkey space run-pause\nkey : step\nkey F9 cmd")
     driver.type("?")
-    driver.expect("F6 then plays it in rounds")
+    driver.expect("F6 run or pause")
     driver.pressKeys("esc p")
     driver.expect("F9 next")
   }

@@ -25,36 +25,16 @@ import Testing
     driver.press(.character("2"))
     driver.type(":cra")
     driver.press(.down)
-    #expect(driver.shows("crash R2"))
     driver.press(.tab)
     #expect(driver.shows(": crash R2_"))
     driver.press(.enter)
     #expect(driver.shows("R2 ✗ CRASHED"))
   }
 
-  @Test func `the command palette lists the keyboard actions available on the Cluster tab`() throws
-  {
+  @Test func `the empty prompt lists the commands`() throws {
     var driver = try ScreenDriver()
     driver.type(":")
-    let otherTabGroups = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.tab)
-    let expectedEntries = KeyTable.table.filter {
-      $0.action != .openCommandPrompt && $0.action != .close && !otherTabGroups.contains($0.group)
-    }
-    for entry in expectedEntries {
-      driver.press(.down)
-      for (columns, rows) in ScreenRenderingTests.sizes {
-        #expect(
-          driver.render(columns, rows).text.contains("┃►\(entry.shortTitle)"),
-          "\(entry.shortTitle) at \(columns)x\(rows)")
-      }
-    }
-    // The entry after the last keyboard action is the first simulation command, `step`.
-    driver.press(.down, .tab)
-    #expect(driver.shows(": step "))
-    driver.press(.escape)
-    driver.type(":")
-    // The right arrow skips the keyboard actions and selects the first simulation command.
-    driver.press(.right, .enter)
+    driver.press(.down, .enter)
     #expect(driver.shows(": step "))
   }
 

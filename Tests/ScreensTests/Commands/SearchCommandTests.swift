@@ -1,4 +1,5 @@
 import Cells
+import Evidence
 import GoldenSupport
 import Language
 import PBFT
@@ -107,22 +108,28 @@ import Testing
     else { throw CommandError("no cause") }
     var comparing = driver
     comparing.press(.character("v"))
-    let comparison = try #require(
-      comparing.model.shownWindow(BranchComparisonWindow.self)?.cachedComparison)
-    #expect(
-      comparison.left.step == cause.step
-        && comparison.summaries.left.time == comparison.summaries.right.time)
-    #expect(comparison.replicas.filter { $0.left != $0.right }.map(\.left.id) == [replica])
+    func comparedWorlds() throws -> [World] {
+      try #require(comparing.model.shownWindow(BranchComparisonWindow.self)).sides.map(
+        \.history.world)
+    }
+    func differingReplicas() throws -> [ReplicaID] {
+      let logs = try comparedWorlds().map(LogGrid.init)
+      return logs[0].logs.map(\.id).filter { id in
+        let rows = logs.map { grid in grid.runs().map { $0.cells[id.index] }.uniqued() }
+        return rows[0] != rows[1] || logs[0].logs[id.index].view != logs[1].logs[id.index].view
+      }
+    }
+    let worlds = try comparedWorlds()
+    #expect(worlds[0].step == cause.step && worlds[0].now == worlds[1].now)
+    #expect(try differingReplicas() == [replica])
     comparing.press(.left)
-    let earlier = try #require(
-      comparing.model.shownWindow(BranchComparisonWindow.self)?.cachedComparison)
-    #expect(earlier.replicas.allSatisfy { $0.left == $0.right })
+    #expect(try differingReplicas().isEmpty)
     driver.press(.enter)
     #expect(driver.model.history.step == cause.step && driver.model.replica == replica)
     #expect(
       driver.model.history.note(at: cause.step)?.contains("at step \(cause.step), when") == true)
     driver.press(.character("v"))
-    #expect(driver.text.containsWords("attack and with-rule"))
+    #expect(driver.shows("┃ attack ") && driver.shows("┃ with-rule "))
   }
 
   @Test func `a search shows its progress until its time limit expires`() throws {

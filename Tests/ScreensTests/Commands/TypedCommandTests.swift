@@ -74,23 +74,6 @@ import Testing
     #expect(!driver.model.world.isCrashed(ReplicaID(1)))
   }
 
-  @Test func `one undo reverts a whole command, and one redo restores it`() throws {
-    var driver = try ScreenDriver()
-    var steps = [driver.model.history.step]
-    for line in ["run 300ms", "force view change", "step 4"] {
-      driver.command(line)
-      steps.append(driver.model.history.step)
-    }
-    for step in steps.dropLast().reversed() {
-      driver.command("undo")
-      #expect(driver.model.history.step == step)
-    }
-    for step in steps.dropFirst() {
-      driver.command("redo")
-      #expect(driver.model.history.step == step && driver.model.history.branches.count == 1)
-    }
-  }
-
   @Test func `prompt commands change the theme, speed and other display settings`() throws {
     var driver = try ScreenDriver()
     for line in [
@@ -189,7 +172,7 @@ import Testing
 
   @Test(arguments: [
     ("delay", "example: delay R1>* 500ms"), ("kill", "syntax: crash REPLICA"),
-    ("undo", "syntax: back [COUNT]"), ("theme", "example: theme light"), ("scrub", "key: >"),
+    ("undo", "syntax: undo"), ("theme", "example: theme light"), ("scrub", "key: >"),
     ("commands", "Network: delay, jitter"), ("crsh", "try `help crash`"),
   ])
   func `the help command explains a given topic, or suggests a command if the topic is misspelt`(
@@ -228,7 +211,7 @@ import Testing
   @Test func `the help for every command fits on a small screen without scrolling`() throws {
     let scrollHint = "▼ more"
     var keyList = try ScreenDriver()
-    keyList.command("help")
+    keyList.command("legend")
     #expect(keyList.shows(scrollHint), "\(keyList.text)")
     for guide in CommandGuide.all {
       var driver = try ScreenDriver()

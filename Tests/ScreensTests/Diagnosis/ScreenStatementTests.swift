@@ -109,7 +109,10 @@ private let request = "request alice append x a"
       request, "3 c b b u enter } c } } }", ["R3 view 0 ────────↓▼┌", "installs the state"],
       "discarded"
     ),
-    (request, "R down down down", ["Quorum section 4", "2 needed instead of 3"], "Quorum 4"),
+    (
+      request, "R down down down", ["Quorum quorum, section 4", "2 needed instead of 3"],
+      "quorum, 4"
+    ),
     (
       "\(request); rule committed off", "F",
       ["REQUESTs to R0 are lost, but A is already in flight"], "are lost."

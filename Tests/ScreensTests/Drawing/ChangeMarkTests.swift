@@ -104,7 +104,7 @@ import Testing
     let screen = driver.render(100, 100)
     let rows = Set(screen.changeMarks.map(\.y)).sorted().map { screen.lines(of: screen.region)[$0] }
     #expect(!changedRules.isEmpty && rows.count == changedRules.count)
-    for (row, rule) in zip(rows, changedRules) { #expect(row.contains(" \(rule.name) ")) }
+    for (row, rule) in zip(rows, changedRules) { #expect(row.contains(" \(rule.title) ")) }
     driver.select(.oneVote)
     driver.press(.enter)
     #expect(driver.render(100, 28).changeMarks.map(\.text) == ["OFF"])
@@ -130,9 +130,9 @@ import Testing
     #expect(!highlightedTexts.contains { $0.hasPrefix("faults") })
   }
 
-  @Test func `the help explains how changes are highlighted`() throws {
+  @Test func `the legend explains how changes are highlighted`() throws {
     var driver = try ScreenDriver()
-    driver.press(.character("?"))
+    driver.press(.character("K"))
     #expect(
       driver.render(130, 300).text.contains(
         "underlined: changed by the last step"))

@@ -129,7 +129,7 @@ import Testing
       return missingWords(model.messageTab.sentMessage?.copies.map { "#\($0.id) " } ?? [])
     case .rules:
       // The list scrolls, so the rules that do not fit on the screen may be hidden.
-      let hiddenRuleNames = missingWords(Rule.allCases.map { " \($0.name) " })
+      let hiddenRuleNames = missingWords(Rule.allCases.map { "  \($0.name)" })
       return hiddenRuleNames.count <= max(Rule.allCases.count - (size.rows - 22), 0)
         ? [] : hiddenRuleNames
     case .timeline: return missingWords(model.history.branches.map(\.name))
@@ -139,7 +139,9 @@ import Testing
       let lastVisibleRowText =
         size.rows > 45 || model.lesson == nil ? "Start the new cluster" : "digest-replies"
       return missingWords(
-        model.scenarioLibrary.demos.map(\.name) + [lastVisibleRowText, "latency", "seed"])
+        model.scenarioLibrary.demos.filter { $0.kind != .rule }.map(\.name) + [
+          lastVisibleRowText, "latency", "seed",
+        ])
     default: return []
     }
   }

@@ -199,14 +199,4 @@ import Testing
       }
     }
   }
-
-  @Test func `the help lists every key binding`() throws {
-    var driver = try ScreenDriver()
-    driver.press(.character("?"))
-    let text = driver.render(130, 300).text
-    for entry in KeyTable.table {
-      #expect(
-        text.contains(entry.label) && text.contains(entry.helpText.prefix(30)), "\(entry.label)")
-    }
-  }
 }

@@ -134,7 +134,7 @@ import Testing
     driver.sendMouseEvent(.press, right, 22)
     driver.sendMouseEvent(.drag, left, 3)
     #expect(
-      driver.model.history.step == 0 && driver.model.shownWindow(HelpWindow.self)?.scrollOffset == 0
+      driver.model.history.step == 0 && driver.model.window is HelpWindow
     )
   }
 

@@ -18,21 +18,22 @@ import Testing
   @Test(arguments: [80, 200])
   func `the bar has five tabs and the current one`(columns: Int) throws {
     #expect(
-      try driver("", columns).words(of: "pages") == "Cluster Network View change Ladder Start more…"
+      try driver("", columns).words(of: "pages")
+        == "Cluster View change Quorums Network Start @ more…"
     )
-    #expect(try driver("Q", columns).words(of: "pages").hasSuffix("Ladder Start Quorums more…"))
+    #expect(try driver("L", columns).words(of: "pages").hasSuffix("Start Ladder @ more…"))
   }
 
   @Test func `a click on more lists the other tabs with their keys`() throws {
     var driver = try driver("")
     try driver.click(on: "more…")
     #expect(driver.model.tab == .cluster)
-    driver.expect("D Diagram", "Q Quorums", "M Message", "R Rules", "T Timeline", "B Compare")
+    driver.expect("D Diagram", "L Ladder", "M Message", "R Rules", "T Timeline", "B Compare")
     var (byKey, byEnter) = (driver, driver)
     byKey.type("T")
     byEnter.press(.down, .enter)
     try driver.click(on: "Rules")
-    #expect([driver, byKey, byEnter].map(\.model.tab) == [.rules, .timeline, .quorums])
+    #expect([driver, byKey, byEnter].map(\.model.tab) == [.rules, .timeline, .ladder])
     #expect([driver, byKey, byEnter].allSatisfy { $0.model.tabTakesKeys })
   }
 

@@ -84,7 +84,7 @@ import Testing
     #expect(driver.shows("already on branch \"R0 crashed\""), "\(driver.text)")
     driver.command("goto 1 of main")
     driver.command("run 130ms")
-    #expect(driver.shows("already on branch 1"), "\(driver.text)")
+    #expect(driver.shows("already on branch main"), "\(driver.text)")
     driver.command("goto 1")
     driver.command("break R1 prepared 1")
     driver.command("run until alice/1 accepted")
@@ -217,7 +217,8 @@ import Testing
     driver.press(.character(" "))
     #expect(
       driver.text.containsWords(
-        "the lesson continues on a new branch; your changes are on branch 1 (press o to switch)"))
+        "the lesson continues on a new branch; your changes are on branch main (press o to switch)")
+    )
     #expect(driver.showsStop("2/2 Two. Three.") && driver.model.history.branches.count == 2)
     // Going back and forward again must reuse the new branch.
     driver.press(.backspace)

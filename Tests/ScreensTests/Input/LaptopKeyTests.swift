@@ -14,9 +14,9 @@ import Testing
 
   @Test func `Ctrl-N pages a window`() throws {
     var driver = try ScreenDriver()
-    driver.type("?")
+    driver.type("K")
     driver.press(.control("n"))
-    #expect((driver.model.window as? HelpWindow)?.scrollOffset == 10)
+    #expect((driver.model.window as? LegendWindow)?.scrollOffset == 10)
   }
 
   @Test(arguments: ["I", "K", "P", "Ctrl-A", "Ctrl-E", "Ctrl-N", "Ctrl-P"])

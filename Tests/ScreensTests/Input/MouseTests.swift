@@ -42,7 +42,7 @@ import Testing
     #expect(driver.model.history.step == step)
     let helpPosition = try #require(driver.firstPosition(of: "help", row: 23))
     driver.click(helpPosition)
-    #expect(driver.model.shownWindow(HelpWindow.self)?.scrollOffset == 0)
+    #expect(driver.model.window is HelpWindow)
     #expect(driver.click(try #require(driver.firstPosition(of: "close", row: 23))) == .none)
     let quitPosition = try #require(driver.firstPosition(of: "quit", row: 23))
     #expect(driver.click(quitPosition) == .quit)

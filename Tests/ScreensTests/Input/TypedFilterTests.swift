@@ -38,15 +38,15 @@ import Testing
     #expect(driver.model.tabTakesKeys && driver.model.activeFilter?.isEmpty != false)
   }
 
-  @Test func `a search in the help window finds keyboard shortcuts and protocol notation`()
+  @Test func `a search finds keys in the help, and notation among the symbols`()
     throws
   {
     var driver = try ScreenDriver("")
     driver.type("?resent")
     driver.expect("Ctrl-X")
-    #expect(!driver.shows("Run or pause"))
+    #expect(!driver.shows("run or pause"))
     driver.pressKeys("esc")
-    driver.type("?watermark")
+    driver.type("Kwatermark")
     driver.expect("h H")
   }
 

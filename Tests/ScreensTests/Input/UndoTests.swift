@@ -61,12 +61,12 @@ import Testing
     #expect(driver.model.history.end == before.history.end)
   }
 
-  @Test func `at any other time, redo steps forward`() throws {
+  @Test func `at any other time, redo does nothing`() throws {
     var driver = try ScreenDriver("")
     driver.pressKeys("c U right")
     let step = driver.model.history.step
     driver.command("redo")
-    #expect(driver.model.history.step == step + 1 && driver.commands.isEmpty)
+    #expect(driver.model.history.step == step && driver.shows("there is no undo to reverse"))
   }
 
   @Test func `take-back keeps its meaning in plain mode, and redo reverses it`() throws {

@@ -160,7 +160,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("speed", "Raise the speed"), ("speed", "Lower the speed"), ("more", "Q for Quorums"),
+    ("speed", "raise the speed"), ("speed", "lower the speed"), ("more", "@ list the tabs"),
   ])
   func `the help finds the speed and the other tabs`(search: String, text: String) throws {
     var driver = try ScreenDriver("")

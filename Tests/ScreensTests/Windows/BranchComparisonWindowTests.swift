@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The branch comparison window` {
-  @Test func `the window marks the differences between two branches at several screen sizes`()
+  @Test func `the window shows the logs of both branches at several screen sizes`()
     throws
   {
     var driver = try ScreenDriver.withBranches()
@@ -13,19 +13,43 @@ import Testing
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
       try expectGolden(driver.render(columns, rows), "compare-\(columns)x\(rows)")
       let text = driver.render(columns, rows).text
-      #expect(text.contains("R1 silent and R2 crashed, which split after step 6"))
-      #expect(text.contains("≠") && text.contains("R1 silent"))
+      for words in ["split after step 6", "┃ R1 silent ", "┃ R2 crashed "] {
+        #expect(text.contains(words))
+      }
     }
-    let wideScreenText = driver.render(120, 50).text
-    let rows = wideScreenText.split(separator: "\n").map(String.init)
-    let replicaHeading = try #require(
-      rows.first { $0.contains("┃ ") && $0.prefix(8).contains(" R1 ") })
-    #expect(
-      replicaHeading.contains("≠ R1") && replicaHeading.contains("≠◆ faulty"), "\(replicaHeading)")
     driver.press(.character("i"))
     let asciiScreen = driver.render(80, 24)
     #expect(asciiScreen.isASCII)
     try expectGolden(asciiScreen, "compare-80x24-ascii")
+  }
+
+  @Test(arguments: ["", "protocol=vr", "protocol=paxos", "auth=macs"])
+  func `each branch has the rows of its Cluster tab, and the name of its Timeline row`(
+    settings: String
+  ) throws {
+    var driver = try ScreenDriver(settings, pressing: "O esc : 1 enter 1 c O esc")
+    func logRows(_ text: String) -> [String] {
+      text.split(separator: "\n").map { $0.split { " ┃".contains($0) }.joined(separator: " ") }
+        .filter { $0.prefixMatch(of: #/R\d (\S )?[vb]\d/#) != nil }
+    }
+    var other = driver
+    other.pressKeys("o")
+    let expected = logRows(driver.text) + logRows(other.text)
+    driver.pressKeys("v")
+    #expect(expected.count >= 6 && logRows(driver.text) == expected)
+    #expect(driver.shows("┃ main  step") && driver.shows("┃ R1 crashed  step"))
+    driver.pressKeys("T")
+    #expect(driver.shows(" main ") && driver.shows(" R1 crashed "))
+  }
+
+  @Test func `a letter means the same request on both branches`() throws {
+    var driver = try ScreenDriver(
+      "", "run 1s", "request bob put y 1", "run 1s", "goto 1", "crash R3", "run 1s",
+      "request bob put y 2", "run 1s")
+    driver.press(.character("v"))
+    #expect(driver.text.ranges(of: "B executed").count == 3)
+    #expect(driver.text.ranges(of: "C executed").count == 4)
+    #expect(driver.shows("y = 1") && driver.shows("y = 2"))
   }
 
   @Test
@@ -34,13 +58,11 @@ import Testing
     let history = driver.model.history
     let forkStep = history.branches[history.branch].forkStep
     driver.press(.character("v"), .home)
-    #expect(!driver.shows("≠") && driver.shows("step \(forkStep) (+0)"))
+    #expect(driver.text.ranges(of: "  step \(forkStep) (").count == 2)
     driver.press(.left)
     #expect(driver.shows("the two branches split at this step"))
     driver.press(.right)
-    #expect(driver.shows("≠") && driver.shows("step \(forkStep + 1) (+1)"))
-    let headingRow = driver.text.split(separator: "\n").first { $0.contains("(+1)") } ?? ""
-    #expect(headingRow.split(separator: "step \(forkStep + 1) (+1)").count == 3, "\(headingRow)")
+    #expect(driver.text.ranges(of: "  step \(forkStep + 1) (").count == 2)
     driver.press(.end, .right)
     #expect(driver.shows("neither branch has a later step"))
     driver.press(.left)
@@ -98,7 +120,7 @@ import Testing
         && driver.shows("there is only one branch; go back, do something different"))
   }
 
-  @Test func `on the smallest screen, scrolling the window reveals every replica and client`()
+  @Test func `on the smallest screen, scrolling the window reveals every replica`()
     throws
   {
     var driver = try ScreenDriver.withBranches()
@@ -116,7 +138,7 @@ import Testing
     #expect(driver.render(60, 18) == screenAtBottom)
     driver.press(.pageUp)
     #expect(driver.render(60, 18) != screenAtBottom)
-    for name in ["R0", "R1", "R2", "R3", "alice", "bob"] {
+    for name in ["R0", "R1", "R2", "R3"] {
       #expect(scrolledText.contains(" \(name) "))
     }
   }

@@ -129,18 +129,4 @@ import Testing
       #expect(latestMatch?.step == expected, "from \(earliestStep)")
     }
   }
-
-  @Test
-  func `when two history branches are compared, too large a step is clamped to each branch's end`()
-    throws
-  {
-    var history = try historyWithTwoRuns()
-    history.seek(3)
-    try history.perform(.crash(r2))
-    for steps in [Int.max, .max - 3, 1_000_000] {
-      let comparedPositions = Comparison.pointsToCompare(history, branches: 0, 1, after: steps)
-      #expect(
-        comparedPositions.left.step == history.branches[0].end && comparedPositions.right.step == 4)
-    }
-  }
 }

@@ -18,12 +18,14 @@ import Testing
         guard rows <= 20 || index % 5 == 0 || isLast else { continue }
         let text = driver.render(columns, rows).text
         let line = text.split(separator: "\n").first { $0.isSelected }
-        #expect(line?.contains(" \(rule.name) ") == true, "\(rule.name) at \(columns)x\(rows)")
+        let title = rule.title(under: driver.model.world.settings)
+        #expect(
+          line?.contains(" \(title.prefix(24))") == true, "\(rule.name) at \(columns)x\(rows)")
         let counts = driver.model.world.coverage[rule]
         for count in [counts.accepted, counts.heldBack] where count > 0 {
           #expect(line?.contains(" \(count)") == true, "\(rule.name) at \(columns)x\(rows)")
         }
-        #expect(text.contains(rule.title), "\(rule.name) at \(columns)x\(rows)")
+        #expect(text.contains(rule.name), "\(rule.name) at \(columns)x\(rows)")
       }
       driver.press(.pageUp, times: 20)
       #expect(driver.model.tabs[RulesTab.self].selectedIndex == 0 && driver.model.tab == .rules)
@@ -48,18 +50,18 @@ import Testing
     #expect(driver.shows("Enter disables this rule (:rule one-vote off)"))
     driver.press(.enter)
     #expect(driver.model.world.settings.rulesOff.rules == [.oneVote])
-    #expect(driver.shows("OFF    one-vote"))
+    #expect(driver.shows("OFF    One vote"))
     #expect(driver.shows("Enter enables this rule (:rule one-vote on)"))
     driver.press(.enter)
     #expect(driver.model.world.settings.rulesOff.isEmpty)
-    #expect(driver.shows("on     one-vote"))
+    #expect(driver.shows("on     One vote"))
   }
 
   @Test func `the Rules tab opens with the disabled rule selected`() throws {
     var driver = try ScreenshotState.request.driver()
     driver.command("rule prepared off")
     driver.press(.character("R"))
-    #expect(driver.selectedLine?.contains("OFF    prepared ") == true)
+    #expect(driver.selectedLine?.contains("OFF    \(Rule.prepared.title) ") == true)
   }
 
   @Test
@@ -93,7 +95,7 @@ import Testing
     var driver = try ScreenshotState.request.driver()
     driver.select(mandatoryRule)
     #expect(
-      driver.shows("always \(mandatoryRule.name)")
+      driver.shows("always \(mandatoryRule.title)")
         && driver.shows("This rule cannot be disabled because "))
     driver.press(.enter)
     #expect(driver.model.world.settings.rulesOff.isEmpty && driver.showsNotice)
@@ -145,7 +147,7 @@ import Testing
     _ = driver.model.update(.resize(driver.size))
     driver.press(.character("R"))
     let rows = driver.text.split(separator: "\n", omittingEmptySubsequences: false)
-    let y = try #require(rows.firstIndex { $0.contains(" request-at-primary ") })
+    let y = try #require(rows.firstIndex { $0.contains(" Request at the primary ") })
     _ = driver.model.update(.mouse(MouseEvent(.left, at: Position(x: 30, y: y))))
     #expect(
       driver.model.tabs[RulesTab.self].selectedIndex

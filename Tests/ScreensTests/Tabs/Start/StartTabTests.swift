@@ -16,7 +16,7 @@ import Testing
     var driver = try ScreenDriver.onStartTab()
     try expectGolden(driver.render(columns, rows), "start-\(columns)x\(rows)")
     guard columns == 80 else { return }
-    driver.press(.down, times: 6)
+    driver.press(.down, times: 5)
     driver.press(.enter)
     try expectGolden(driver.render(columns, rows), "start-setting-80x24")
     driver.press(.escape, .character("i"))
@@ -30,7 +30,7 @@ import Testing
     for (columns, rows) in Self.sizes + [(60, 18), (300, 100)] {
       var driver = try ScreenDriver.onStartTab()
       let rowPrefixes =
-        ["normal", "crash", "Rule demo    Without one-vote", "Rule demo    Without join"]
+        ["normal", "crash", "+ Rule demos"]
         + ["n ", "K ", "L ", "W ", "batch ", "T ", "client-timeout ", "clients "]
         + [
           "seed ", "latency ", "primaries ", "idle ", "rotate ", "spare ", "outstanding ", "order ",
@@ -60,7 +60,7 @@ import Testing
     driver.press(.up)
     #expect(driver.shows(": open normal"))
     #expect(driver.press(.enter) == .open("demos/normal.pbft"))
-    driver.press(.down, times: 2)
+    driver.press(.down, .down, .enter, .down)
     #expect(driver.press(.enter) == .open("demos/rules/one-vote.pbft"))
   }
 
@@ -68,7 +68,7 @@ import Testing
     throws
   {
     var driver: ScreenDriver = try ScreenDriver.onStartTab()
-    for row in ["Rule demo    Without one-vote", "Rule demo    Without join", "n ", "normal"] {
+    for row in ["+ Rule demos", "n ", "normal"] {
       driver.press(.tab)
       #expect(driver.shows("►\(row)"), "\(driver.text)")
     }
