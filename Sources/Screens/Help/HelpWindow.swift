@@ -69,7 +69,8 @@ struct HelpWindow: ListWindow {
     return ListContent(
       title: title, lines: listLines(in: scene), selectedIndex: selectedItemIndex,
       detail: selected.map { detail(of: $0, in: scene) } ?? [[Span(filter.noMatchMessage)]],
-      keyHints: "↑ ↓: select  Enter: \(enter)  Esc: close", maxDetailRows: 4, minimumWidth: 110,
+      keyHints: "↑ ↓: select  Enter: \(enter)  Esc: close", maxDetailRows: 4,
+      minimumWidth: area.columns,
       fillsHeight: true)
   }
 

@@ -32,7 +32,8 @@ extension EventLoop {
   mutating func promptToSave() {
     var name: String = "session.pbft"
     var number: Int = 1
-    while (try? FileManager.default.attributesOfItem(atPath: name)) != nil {
+    var status = stat()
+    while lstat(name, &status) == 0 {
       number += 1
       name = "session-\(number).pbft"
     }
