@@ -74,7 +74,8 @@ struct BranchComparisonDrawing: Drawing {
     let isCurrent: Bool = side.moment.branch == history.branch
     let name: String = scene.title(ofBranch: side.moment.branch).truncated(
       toColumns: width / 2, ellipsis: text(glyphs.ellipsis))
-    let (step, state): (String, String) = ("  step \(side.moment.step)", formatter.summary(summary))
+    let step: String = "  step \(side.moment.step)"
+    let state: String = formatter.summary(summary)
     let texts: [String] = [
       "\(step) (\(summary.time.roundedSecondsText) s): \(state)", "\(step): \(state)", "  " + state,
     ]
