@@ -14,7 +14,7 @@ struct HelpEntry: Sendable {
   /// The heading above the entry in the list of everything.
   let heading: String
 
-  /// Every action in the order of the key table, and then every other command.
+  /// Every action by its group in the key table, and then every other command.
   static let all: [HelpEntry] = {
     var commands: [CommandGuide] = CommandGuide.ofAllRecords.filter { !$0.isFileOnly }
     let actions: [HelpEntry] = KeyTable.table.enumerated().map { index, binding in
@@ -23,16 +23,16 @@ struct HelpEntry: Sendable {
         bindingIndex: index, guide: guide, name: binding.shortTitle,
         summary: binding.actionDescription, heading: binding.group.title)
     }
-    let byTopic = Dictionary(grouping: commands + CommandWord.guides, by: \.topic)
-    return KeyBinding.Group.allCases.flatMap { group in actions.filter { $0.heading == group.title }
-    }
-      + CommandGuide.Topic.allCases.flatMap { topic in
-        byTopic[topic, default: []].map {
-          HelpEntry(
-            bindingIndex: nil, guide: $0, name: $0.name, summary: $0.summary,
-            heading: "Commands: \(topic.rawValue)")
-        }
+    let actionsByGroup = Dictionary(grouping: actions) { $0.binding(in: .standard)?.group }
+    let commandsByTopic = Dictionary(grouping: commands + CommandWord.guides, by: \.topic)
+    let otherCommands: [HelpEntry] = CommandGuide.Topic.allCases.flatMap { topic in
+      commandsByTopic[topic, default: []].map {
+        HelpEntry(
+          bindingIndex: nil, guide: $0, name: $0.name, summary: $0.summary,
+          heading: "Commands: \(topic.rawValue)")
       }
+    }
+    return KeyBinding.Group.allCases.flatMap { actionsByGroup[$0, default: []] } + otherCommands
   }()
 
   func binding(in keys: KeyMap) -> KeyBinding? { bindingIndex.map { keys.table[$0] } }
@@ -42,8 +42,8 @@ struct HelpEntry: Sendable {
     guard let binding = binding(in: state.keys) else {
       return guide?.completion(in: state.world) != nil
     }
+    if let tab = binding.group.tab, !state.world.isAvailable(tab) { return false }
     return state.world.isAvailable(binding.action)
-      && binding.group.tab.map(state.world.isAvailable) != false
   }
 
   /// What Enter puts on the prompt; nil if it runs the entry at once.

@@ -20,7 +20,8 @@ enum HelpSearch {
 
     /// A whole word counts for more than the beginning of one.
     func points(for word: String, stem: String?) -> Int {
-      if words.contains(word) || stem.map(stems.contains) == true { return points + 1 }
+      if words.contains(word) { return points + 1 }
+      if let stem, stems.contains(stem) { return points + 1 }
       return words.contains { $0.utf8.starts(with: word.utf8) } ? points : 0
     }
   }

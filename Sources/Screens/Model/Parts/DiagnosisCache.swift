@@ -12,8 +12,10 @@ struct DiagnosisCache: Sendable {
     let findsRemedies: Bool
 
     init(_ state: some SharedState) {
-      (branchID, step) = (state.history.branches[state.history.branch].id, state.history.step)
-      (time, findsRemedies) = (state.world.now, state.mayShow.remedies)
+      branchID = state.history.branches[state.history.branch].id
+      step = state.history.step
+      time = state.world.now
+      findsRemedies = state.mayShow.remedies
     }
   }
 

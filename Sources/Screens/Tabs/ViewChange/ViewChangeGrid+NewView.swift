@@ -13,7 +13,8 @@ extension ViewChangeGrid {
   /// The rules have not decided a NEW-VIEW that is yet to be sent, or that is falsified.
   var rulesLabel: String {
     if table.newViewRows[0].status == .provisional { return "so far" }
-    return table.derivations.first?.isCorrect == false ? "V has" : "decided by"
+    if let derivation = table.derivations.first, !derivation.isCorrect { return "V has" }
+    return "decided by"
   }
 
   /// Returns the horizontal line between the VIEW-CHANGE rows and the NEW-VIEW rows.
@@ -137,7 +138,8 @@ extension ViewChangeGrid {
     guard table.resumption != nil, listsCopiesOfNewView, !scene.isInLesson else { return false }
     if case .delivery(.newView, _)? = selectedItem { return false }
     return recipientsOfNewView.allSatisfy {
-      table.newViewRows[0].deliveries[$0]?.record.isReceivedAndAccepted == true
+      guard let delivery = table.newViewRows[0].deliveries[$0] else { return false }
+      return delivery.record.isReceivedAndAccepted
     }
   }
 

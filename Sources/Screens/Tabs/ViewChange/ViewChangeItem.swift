@@ -51,10 +51,9 @@ extension ViewChangeTable {
     return groups.flatMap { rows, columns in
       columns.flatMap { column in
         rows.filter { $0.hasSentMessage(in: column) }.map { row in
-          let isPending: Bool? = row.deliveries[column].map {
-            $0.record.status.isPending || $0.needsAcknowledgement
-          }
-          return (.delivery(row.id, column), isPending == true)
+          let item: ViewChangeItem = .delivery(row.id, column)
+          guard let delivery = row.deliveries[column] else { return (item, false) }
+          return (item, delivery.record.status.isPending || delivery.needsAcknowledgement)
         }
       }
     }

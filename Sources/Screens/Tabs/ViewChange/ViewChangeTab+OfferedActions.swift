@@ -26,7 +26,7 @@ extension ViewChangeTab {
     // With MACs, delivering a VIEW-CHANGE that the new primary already has brings it the ACKs.
     case .delivery(let id, let column):
       guard let row = table.rows.first(where: { $0.id == id }),
-        row.deliveries[column]?.needsAcknowledgement == true,
+        let delivery = row.deliveries[column], delivery.needsAcknowledgement,
         let commands = scene.world.commandsToAcknowledge(viewChangeOf: row.sender, for: table.view)
       else { return [] }
       return [
