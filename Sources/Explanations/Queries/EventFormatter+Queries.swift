@@ -102,7 +102,7 @@ extension EventFormatter {
       case 1: "1 violation"
       default: "\(branch.violationCount) violations"
       }
-    let viewText = branch.view.map { "view \($0.name), " } ?? ""
+    let viewText = branch.view.map { "\(terms.view) \($0.name), " } ?? ""
     let executedText: String =
       branch.lastExecuted > .zero ? "executed \(branch.lastExecuted.label)" : "nothing executed"
     return "\(viewText)\(executedText), \(violationsText)"

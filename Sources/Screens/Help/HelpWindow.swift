@@ -90,7 +90,7 @@ struct HelpWindow: ListWindow {
   private func detail(of entry: HelpEntry, in scene: Scene) -> [[Span]] {
     if let binding = entry.binding(in: scene.keys) {
       let names: [String?] = [
-        binding.name.map { "name: \($0)" }, binding.command.map { "command: \($0)" },
+        binding.name.map { "name: \($0)" }, entry.guide.map { "command: \($0.name)" },
       ]
       return [
         [Span(scene.asciiIfNeeded(binding.helpText))], [Span(entry.guide?.details ?? "")],

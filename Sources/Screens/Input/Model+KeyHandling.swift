@@ -247,8 +247,8 @@ extension Model {
   private mutating func changeSpeed(_ speed: Speed?, _ limitMessage: String) throws(InputRefusal) {
     guard let speed else { throw InputRefusal(limitMessage) }
     preferences.speed = speed
-    let runKey: String = keys.name(of: lesson == nil ? .continueOrPause : .runOrPause)
-    notice = Notice("speed \(speed.label)" + (isRunning ? "" : "; press \(runKey) to run"))
+    notice = Notice(
+      "speed \(speed.label)" + (isRunning ? "" : "; press \(keys.name(of: .runOrPause)) to run"))
   }
 
   private mutating func switchToNextTheme() {

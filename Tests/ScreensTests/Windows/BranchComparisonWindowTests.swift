@@ -38,6 +38,7 @@ import Testing
     driver.pressKeys("v")
     #expect(expected.count >= 6 && logRows(driver.text) == expected)
     #expect(driver.shows("┃ main  step") && driver.shows("┃ R1 crashed  step"))
+    #expect(driver.shows(settings == "protocol=paxos" ? "s): ballot 0," : "s): view 0,"))
     driver.pressKeys("T")
     #expect(driver.shows(" main ") && driver.shows(" R1 crashed "))
   }

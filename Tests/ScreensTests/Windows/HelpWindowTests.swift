@@ -108,6 +108,11 @@ import Testing
     #expect(!found.isEmpty && listed == found)
   }
 
+  @Test func `an action's details name no replica but the selected one`() throws {
+    let driver = try ScreenDriver("", pressing: "2 ? c r a s h")
+    #expect(driver.shows("Crash the replica") && !driver.shows("crash R0"))
+  }
+
   @Test func `symbols are under K, and not in the help`() throws {
     #expect(try ScreenDriver("", pressing: "K n u l l").shows("the null request"))
     #expect(try !ScreenDriver("", pressing: "? n u l l").shows("the null request"))
