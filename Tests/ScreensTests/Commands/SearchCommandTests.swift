@@ -115,13 +115,16 @@ import Testing
     func differingReplicas() throws -> [ReplicaID] {
       let logs = try comparedWorlds().map(LogGrid.init)
       return logs[0].logs.map(\.id).filter { id in
-        let rows = logs.map { grid in grid.runs().map { $0.cells[id.index] }.uniqued() }
+        let rows = logs.map { grid in
+          (1...10).map { grid.column(SequenceNumber($0)).cells[id.index] }
+        }
         return rows[0] != rows[1] || logs[0].logs[id.index].view != logs[1].logs[id.index].view
       }
     }
     let worlds = try comparedWorlds()
     #expect(worlds[0].step == cause.step && worlds[0].now == worlds[1].now)
-    #expect(try differingReplicas() == [replica])
+    let differing = try differingReplicas()
+    #expect(differing == [replica], "\(comparing.text)")
     comparing.press(.left)
     #expect(try differingReplicas().isEmpty)
     driver.press(.enter)
