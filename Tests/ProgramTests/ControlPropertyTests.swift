@@ -61,7 +61,11 @@ import Testing
   private static func problemOfSwallowedKey(
     _ effect: UpdateEffect, from before: HeadlessProgram, to after: HeadlessProgram
   ) -> String? {
-    effect == .none && after.screen == before.screen ? "the key changed nothing" : nil
+    // An open question takes the place of the text about a step, and big mode has no timeline.
+    if after.model.hasOpenQuestion, after.model.history.step != before.model.history.step {
+      return nil
+    }
+    return effect == .none && after.screen == before.screen ? "the key changed nothing" : nil
   }
 
   private static func problemOfSpace(_ before: HeadlessProgram) -> String? {
@@ -111,7 +115,12 @@ import Testing
     guard undone.commands == before.commands, undone.model.history.step <= step + 1, waited < 100,
       undone.model.history.world(at: step) == before.model.world
     else { return "U does not restore the simulation:\n\(undone.screen.text)" }
-    guard undone.model.tab == before.model.tab, undone.model.selection == before.model.selection
+    // Until the user chooses a message, the Message tab follows the bold line, which after the new
+    // branch's wait describes the last event that changed something.
+    let followsBoldLine =
+      before.model.tab == .message && !before.model.tabs[MessageTab.self].isMessageChosen
+    guard undone.model.tab == before.model.tab,
+      followsBoldLine || undone.model.selection == before.model.selection
     else { return "U does not restore the tab and the selection:\n\(undone.screen.text)" }
     guard undone.model.notice?.text.contains(":redo") == true else {
       return "U does not offer redo"

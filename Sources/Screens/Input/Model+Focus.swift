@@ -35,7 +35,8 @@ extension Model {
       && (tab != .quorums || tabs[QuorumsTab.self].replicaOfPredicates(in: self) == replica)
     let showedFacts: Bool = cursor.showsReplicaFacts
     inspectReplica(ReplicaID(replicaIndex))
-    if wasAlreadySelected, showedFacts == cursor.showsReplicaFacts {
+    // An open window covers the facts.
+    if wasAlreadySelected, showedFacts == cursor.showsReplicaFacts || !tabTakesKeys {
       throw InputRefusal("\(replica) is already selected")
     }
   }

@@ -188,7 +188,10 @@ extension Model {
     case .endView: try give(.chosen([.endView]))
     case .sendRequest: try sendNewRequest()
     case .toggleLoad: try toggleTraffic()
-    case .toggleSimulationDetails: display.showsDetails.toggle()
+    case .toggleSimulationDetails:
+      display.showsDetails.toggle()
+      // An open question hides the details, which could answer it.
+      if !mayShow.answers { notice = Notice("details are \(display.showsDetails ? "on" : "off")") }
     case .nextTheme: switchToNextTheme()
     case .toggleASCII: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
     case .openCommandPrompt: openPrompt("")

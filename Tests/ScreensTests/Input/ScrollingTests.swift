@@ -33,8 +33,7 @@ import Testing
       driver.press(.up)
       #expect(screen() != screenAtBottom, "\(openingKey)")
     }
-    // The replica state window fits on a 45-row screen without scrolling. The help window fits on
-    // none of the tested screens.
-    #expect(keysOfScrolledWindows == (rows < 45 ? ["?", "k"] : ["?"]))
+    // Neither window fits on any of the tested screens.
+    #expect(keysOfScrolledWindows == ["?", "k"])
   }
 }
