@@ -83,6 +83,9 @@ package struct RunResult: Sendable {
     return abs(own - others) <= 2 * tolerance(for: slowest?.latency.microseconds ?? 0)
   }
 
+  /// Returns by how many microseconds two waits of about this length may differ by chance.
+  ///
+  /// That is twice the range of one message's latency, plus 4% of the wait for timer jitter.
   private func tolerance(for microseconds: Int) -> Int { 2 * latencySpread + microseconds / 25 }
 
   /// Returns what a request costs in this run; under load, what the slowest does.
@@ -107,6 +110,8 @@ package struct RunResult: Sendable {
   }
 
   /// Returns the main difference between this result and that of the run without a fault.
+  ///
+  /// The values that clients receive, and the memory that replicas use, are not compared.
   func effect(comparedWith other: RunResult) -> FaultEffect {
     if violation != nil, other.violation == nil, ending == .settled || ending == .stalled {
       return .earlierViolation

@@ -139,6 +139,8 @@ struct RequestColumns {
   }
 
   private mutating func endColumn(of record: Record, startingIn start: Int, _ event: Event) -> Int {
+    // A message is late if it takes more than about twice the longest latency. If a whole phase has
+    // passed meanwhile, more than the longest latency is enough.
     let hasMissedWholePhase: Bool = columns[(start + 1)...].count { $0.kind != nil } > 1
     let limit: Duration = hasMissedWholePhase ? longestLatency : shortestWait
     let isLate: Bool = event.time > record.sendTime + limit

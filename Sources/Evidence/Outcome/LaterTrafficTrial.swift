@@ -11,7 +11,9 @@ struct LaterTrafficTrial: Sendable {
     case finished(LaterTraffic)
   }
 
+  /// The trial runs at least this long, even if the faults have had their chance sooner.
   private static let leastDuration: Duration = .seconds(30)
+  /// The trial stops after this many steps, even if the faults have not had their chance.
   private static let maxStepCount: Int = 30_000
 
   private var world: World
@@ -84,6 +86,7 @@ struct LaterTrafficTrial: Sendable {
     return isViolated || isFirstFailure || idleFaults.contains { faultLog.faults[$0].hasActed }
   }
 
+  /// Whether the run has got past a full log, and past the next regular view change if one is due.
   private var haveFaultsHadChance: Bool {
     let rotates =
       world.settings.rotationInterval != nil && !world.rulesOff.contains(.regularViewChange)

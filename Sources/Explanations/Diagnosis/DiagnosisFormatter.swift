@@ -17,7 +17,8 @@ package final class DiagnosisFormatter {
 
   /// Alternative texts for the waiting line, the fullest first; empty if nothing is awaited.
   ///
-  /// Every text starts with the cause, if there is one.
+  /// Every text starts with the cause, if there is one. None says when the next message or timeout
+  /// is due, so that a lecturer can ask the class what will happen.
   package var waitingLineTexts: [String] { waitingLineSentences.map { $0.joined(separator: " ") } }
 
   /// The same texts as `waitingLineTexts`, each divided where a second row should start.

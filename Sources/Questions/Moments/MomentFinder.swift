@@ -159,6 +159,7 @@ final class MomentFinder {
     return world.now + min(length, World.defaultRunTimeLimit)
   }
 
+  /// The most events that the copy runs to reach a moment, which is 7,400 with four replicas.
   private var maxEvents: Int { 5 * world.trialStepLimit }
 
   private func addRequests(

@@ -21,6 +21,9 @@ public enum ReplicationProtocol: String, Hashable, Sendable, CaseIterable {
 
   /// Whether the protocol tolerates crashes but no Byzantine faults, so that its replicas trust one
   /// another.
+  ///
+  /// Every protocol but PBFT is assumed to need 2f + 1 replicas, and by default to check no
+  /// signatures. A new protocol that tolerates Byzantine faults must be excluded here.
   public var toleratesOnlyCrashes: Bool { self != .pbft }
 
   /// Returns the fewest replicas that tolerate f faults: 3f + 1, or 2f + 1 for a crash-tolerant

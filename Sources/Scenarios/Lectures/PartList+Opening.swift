@@ -57,6 +57,10 @@ extension PartList {
     return withSameLines ?? nearest.first { $0.part.title == old?.part.title } ?? nearest.first
   }
 
+  /// Puts the file's parts first, followed by the other parts that the user has made or edited.
+  ///
+  /// A part that was edited only in the list or only in the file is listed once, as edited. If it
+  /// was edited in both places, both versions are listed.
   private mutating func read(_ lecture: Lecture, at path: String) {
     var others: [Entry] = allEntries
     func take(where isMatch: (Entry) -> Bool) -> Entry? {

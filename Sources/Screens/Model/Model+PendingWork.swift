@@ -10,7 +10,8 @@ internal import Simulation
 extension Model {
   /// The number of simulation steps to run immediately when an operation starts.
   ///
-  /// This is enough to finish almost any operation started by a key press.
+  /// This is enough to finish almost any operation started by a key press. No key is read
+  /// meanwhile, so even a slow machine discards none during a short operation.
   private static let initialStepBudget = 1_000
   /// The number of simulation steps to run between checks of the clock.
   ///

@@ -6,6 +6,7 @@ internal import Simulation
 
 /// The answer to a question as stops: the question, its rounds, and the outcome.
 struct PlayedAnswer: Sendable {
+  /// The most stops, counting the question and the outcome; further rounds are folded into others.
   static let maxStopCount: Int = 14
 
   /// The question, such as "What if the primary crashes?".

@@ -6,6 +6,7 @@ internal import Simulation
 /// batch that nearly succeeded. Batches are independent, so running them in parallel does not
 /// change their plans.
 package struct AttackPlanBatch: Sendable {
+  /// The number of plans in a batch; a search deals out whole batches to its jobs and shards.
   static let size: Int = 250
   /// The number of successful attacks after which the batch stops.
   ///

@@ -31,6 +31,9 @@ public struct Note: Hashable, Sendable {
 }
 
 /// The tab that a note was written on or that a lesson shows, and what is selected in it.
+///
+/// A new case also needs an entry in `table`, and one in `Model.shownTab`; without the latter, a
+/// note that is written on that tab shows the Cluster tab.
 package enum TabSelection: Hashable, Sendable {
   /// The tabs that take no argument, as in `show network`.
   case cluster, network, diagram, ladder, timeline, compare

@@ -4,6 +4,9 @@ public import PBFT
 ///
 /// PBFT replicas bypass this interface, for speed. Other protocols share PBFT's `Message` type, and
 /// may reuse its `Rule` cases to say why they accept or reject a message.
+///
+/// To simulate a new protocol, pass its replica type to a ``History`` as `playedBy`. To offer it as
+/// a setting, also return that type for its `ReplicationProtocol` in `Node+CrashTolerant.swift`.
 public protocol Node: Equatable, Fingerprintable, Sendable {
   /// The name of the protocol.
   static var protocolName: String { get }

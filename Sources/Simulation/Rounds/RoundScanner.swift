@@ -90,6 +90,7 @@ struct RoundScanner {
     if let round = open.take() { folder.add(round) }
   }
 
+  /// The lowest sequence number whose client still waits, apart from those that have stood still.
   private var followedSequence: SequenceNumber? {
     waiting.compactMap(\.sequence).filter { $0 >= lowestFollowed }.min()
   }

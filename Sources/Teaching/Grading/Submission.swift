@@ -43,6 +43,8 @@ package struct Submission: Sendable {
   private(set) var isEmpty: Bool = false
 
   /// The maximum number of commands that are run for one submission.
+  ///
+  /// All submissions run in one process, so none may take unlimited time or memory.
   static let maxCommands: Int = 1_000
   /// The maximum size of a submitted list of commands.
   private static let maxCommandListBytes: Int = 100_000

@@ -4,6 +4,8 @@ internal import RunExport
 internal import Simulation
 
 /// An export that is computed on another thread, so that the event loop can go on reading input.
+///
+/// Unlike a long run, an export needs no slices, because it only reads a copy of the history.
 final class BackgroundExport: @unchecked Sendable {
   private let completion: DispatchGroup = DispatchGroup()
   /// The serial queue that guards the properties below.

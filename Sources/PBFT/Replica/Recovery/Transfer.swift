@@ -18,6 +18,10 @@ extension Replica {
     /// The states that a transfer to a later checkpoint must remember, since they may still arrive.
     var requestedStates: [FetchItem] { (earlierStates + [item]).suffix(Self.maxEarlierStates) }
 
+    /// The most earlier states that the replica still accepts.
+    ///
+    /// If DATA messages take so much longer than CHECKPOINTs that each state is forgotten before it
+    /// arrives, the replica may not catch up until the load drops or the cluster needs its votes.
     private static let maxEarlierStates: Int = 255
 
     /// Returns the replicas to send FETCH to.
