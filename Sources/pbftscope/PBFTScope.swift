@@ -18,7 +18,7 @@ struct PBFTScope: ParsableCommand {
     abstract: "An interactive visualiser of Practical Byzantine Fault Tolerance (PBFT).",
     discussion: """
       Without arguments, pbftscope shows a simulated cluster of four replicas with one client request \
-      in flight. Press Right to step, Space to run, ? for all keys and q to quit.
+      in flight. Press Right to step, Space to run, ? for help and q to quit.
 
       A scenario is a text file of commands that drive the cluster. Demos are the built-in scenarios, \
       including lessons and exercises. A session is a saved run.

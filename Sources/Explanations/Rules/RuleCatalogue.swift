@@ -39,7 +39,7 @@ package enum RuleCatalogue {
 
   /// Lists the kinds of PBFT message that a rule checks, as in `PRE-PREPAREs and PREPAREs`; nil if
   /// it checks none.
-  package static func messageKindsText(checkedBy rule: Rule) -> String? {
+  private static func messageKindsText(checkedBy rule: Rule) -> String? {
     let allKinds = Message.Kind.all(in: .pbft) + Message.Kind.optionalPBFTKinds
     let kinds = allKinds.filter { Rule.orderedChecks(for: $0).contains(rule) }
     if kinds.isEmpty { return nil }

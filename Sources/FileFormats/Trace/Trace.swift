@@ -5,7 +5,7 @@ package import Simulation
 /// Writes a run's events as JSON Lines, in enough detail that its results can be verified from the
 /// trace alone.
 ///
-/// The manual describes the format on the page *Trace format*.
+/// The manual describes the format on the page *File formats*.
 package enum Trace {
   /// The version of the trace format.
   ///

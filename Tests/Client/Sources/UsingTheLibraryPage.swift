@@ -1,7 +1,7 @@
 import PBFT
 import Simulation
 
-/// Follows "Using the library" in the manual.
+/// Follows the section "The library" in the manual.
 func useManualPage() throws {
   var history = History(Configuration(seed: 7))
   try history.perform(.crash(ReplicaID(0)))

@@ -33,7 +33,7 @@ struct `Ending a search with SIGTERM` {
 
   @Test func `the manual's Slurm script writes valid JSON despite a warning and SIGTERM`() throws {
     let script = try Program.shell(
-      "sed -n '/^#SBATCH/,/^```/p' Sources/Manual/Searching-for-attacks.md | sed '$d'"
+      "sed -n '/^#SBATCH/,/^```/p' Sources/Manual/Command-line.md | sed '$d'"
     ).output
     let log = try #require(script.firstMatch(of: #/--output=(\S+)/#)).output.1.replacing(
       "%a", with: "1")

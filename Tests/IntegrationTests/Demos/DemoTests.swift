@@ -6,16 +6,6 @@ import Simulation
 import Testing
 
 @Suite struct `The demos` {
-  @Test func `the manual names every demo`() throws {
-    let demos = try RepositoryFiles.demos()
-    #expect(demos.count >= 5)
-    let page = try ManualPage("Course").text
-    for demo in demos {
-      let name = demo.dropFirst("demos/".count).dropLast(".pbft".count)
-      #expect(page.contains("`\(name)`"), "the manual does not name \(name)")
-    }
-  }
-
   @Test(arguments: try RepositoryFiles.demos())
   func `each demo plays to its end and meets all its expectations`(demo: String) throws {
     let scenario = try DemoCache.scenario(demo)

@@ -11,6 +11,12 @@ import Testing
 /// `export` cannot draw it, because its recordings show a paused cluster, one event at a time.
 @Suite struct `The README's animation` {
   static let fileName = "crash-under-traffic.svg"
+  /// What a screen reader says, for the picture alone and in the README.
+  private static let description = """
+    Requests fill the logs of four replicas. The primary R0 crashes, so a client resends its \
+    request to all replicas. The backups time out, and R1 starts view 1 as the new primary. The \
+    requests then continue, and checkpoint 5 becomes stable.
+    """
 
   /// Presses keys and lets the program's own clock run, as the event loop does.
   private struct Recorder {
@@ -72,7 +78,8 @@ import Testing
       try #require(recorder.screenTexts.firstIndex { $0.contains(sentence) }, "\(sentence)")
     }
     #expect(firstScreens == firstScreens.sorted())
-    let image = recorder.recording.animatedSVG(description: sentences.joined(separator: " "))
+    let image = recorder.recording.animatedSVG(description: Self.description)
     try expectGolden(image, at: "demos/pictures/\(Self.fileName)")
+    #expect(try RepositoryFiles.text(of: "README.md").contains("![\(Self.description)]"))
   }
 }

@@ -8,7 +8,7 @@ import Testing
 /// The tables of the language reference, which `UPDATE_GOLDEN=1` writes from the command records.
 @Suite struct `The language reference` {
   private static let generatedHeaders = [
-    "| Command | Effect | Example |", "| Line | Effect | Example |",
+    "| Command | Effect | Example |", "| Command | Effect |", "| Line | Effect |",
     "| Condition | True if | Example |", "| Change | Effect |", "| Event | Happens when |",
   ]
 
@@ -43,38 +43,42 @@ import Testing
   @Test func `every command is in one of its tables`() {
     let rows = generatedTables.joined()
     for guide in CommandGuide.ofAllRecords {
-      #expect(rows.count { $0 == row(guide) } == 1, "\(guide.name)")
+      #expect(rows.count { $0.hasPrefix(row(guide)) } == 1, "\(guide.name)")
     }
   }
 
   /// The rows of each table, in the order of the page.
   private var generatedTables: [[String]] {
-    func commands(_ topics: CommandGuide.Topic...) -> [String] {
+    func guides(_ topics: CommandGuide.Topic...) -> [CommandGuide] {
       topics.flatMap { topic in
-        CommandGuide.ofAllRecords.filter { $0.topic == topic && !$0.isInteractive }.map { row($0) }
+        CommandGuide.ofAllRecords.filter { $0.topic == topic && !$0.isInteractive }
       }
     }
-    func conditions(_ guides: [CommandGuide]) -> [String] {
-      guides.map { row($0, examplePrefix: "expect ") }
+    func commands(_ topic: CommandGuide.Topic) -> [String] {
+      guides(topic).map { rowWithExample($0) }
     }
-    func keywords(_ guides: [CommandGuide]) -> [String] {
-      guides.map { "| \(code($0.syntax)) | \(effect($0)) |" }
+    func conditions(_ guides: [CommandGuide]) -> [String] {
+      guides.map { rowWithExample($0, prefix: "expect ") }
     }
     return [
       commands(.running), commands(.replicas), commands(.messages), commands(.network),
-      commands(.byzantine), keywords(Alteration.table.guides), commands(.timeTravel),
-      keywords(NavigationTarget.table.guides), commands(.questions),
+      commands(.byzantine), Alteration.table.guides.map(row), commands(.timeTravel),
+      NavigationTarget.table.guides.map(row), commands(.questions),
       conditions(Condition.replicaTable.guides), conditions(Condition.namedReplicaTable.guides),
       conditions(Condition.requestTable.guides), conditions(Condition.clusterTable.guides),
-      commands(.lessonLines, .display), commands(.exerciseLines),
-      CommandGuide.ofAllRecords.filter(\.isInteractive).map { row($0) },
+      guides(.lessonLines, .display).map(row), guides(.exerciseLines).map(row),
+      CommandGuide.ofAllRecords.filter(\.isInteractive).map(row),
     ]
   }
 
-  private func row(_ guide: CommandGuide, examplePrefix: String = "") -> String {
-    let example = examplePrefix + context.expand(guide.exampleTemplate)[0]
+  private func row(_ guide: CommandGuide) -> String {
+    "| \(code(guide.syntax)) | \(effect(guide)) |"
+  }
+
+  private func rowWithExample(_ guide: CommandGuide, prefix: String = "") -> String {
+    let example = prefix + context.expand(guide.exampleTemplate)[0]
     let lines = code(context.expand(guide.setUpTemplate) + [example], separator: ", then ")
-    return "| \(code(guide.syntax)) | \(effect(guide)) | \(lines) |"
+    return "\(row(guide)) \(lines) |"
   }
 
   private func effect(_ guide: CommandGuide) -> String {

@@ -2,13 +2,36 @@ import Cells
 import Foundation
 import Language
 import PBFT
+import PromptLanguage
 import Scenarios
 import Screens
 import Simulation
 import Testing
 
 @Suite struct `The manual's examples` {
-  private static let interactiveSectionTitle = "Interactive commands"
+  /// The manual's sample lesson and its sample exercise.
+  private static func sample(of topic: CommandGuide.Topic) throws -> String {
+    let page = topic == .exerciseLines ? "Exercises-and-grading" : "Scenario-language"
+    let keyword = topic == .exerciseLines ? "\ntask " : "\nask "
+    return try #require(ManualPage(page).codeBlocks("pbft").first { $0.contains(keyword) })
+  }
+
+  /// The first example that `help` gives for a command, after the commands that it needs.
+  private static func exampleLines(of guide: CommandGuide) throws -> [String] {
+    var history = History(Configuration())
+    try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
+    try history.perform(.step)
+    let context = PromptContext(history.world)
+    return context.expand(guide.setUpTemplate) + [context.expand(guide.exampleTemplate)[0]]
+  }
+
+  private func expectThatScenarioPasses(_ lines: [String]) {
+    #expect(throws: Never.self, "\(lines)") {
+      var player = ScenarioPlayer(try Scenario(parsing: lines.joined(separator: "\n")))
+      try player.play()
+      #expect(player.passed && player.skippedCommands.isEmpty, "\(lines)")
+    }
+  }
 
   @Test(arguments: try ManualPage.all().flatMap { $0.codeBlocks("pbft") })
   func `every scenario in the manual passes its checks`(scenario: String) throws {
@@ -17,6 +40,18 @@ import Testing
     let result = try Program.run("\(isSession ? "run" : "check") '\(try scratch.file(scenario))'")
     #expect(result.status == 0 && !result.output.contains("edited"), "\(result.output)")
     #expect(!isSession || result.output.contains(": 2 of 2 expectations held, 9 steps"))
+  }
+
+  @Test func `the manual's session is the file that the program writes`() throws {
+    let scratch = try ScratchDirectory()
+    let commands = [
+      "step 12", "goto 5", "crash R2", "name what-if", "step 3", #"note "Three are enough.""#,
+      "save session.pbft",
+    ]
+    _ = try scratch.file(commands.joined(separator: "\n") + "\n", "commands")
+    _ = try Program.shell(
+      "cd '\(scratch.path)' && '\(Program.path)' --plain --no-journal < commands")
+    #expect(try ManualPage("File-formats").codeBlocks("pbft") == [scratch.text(of: "session.pbft")])
   }
 
   /// Examples that would open the full-screen interface are run with `--plain` instead.
@@ -38,38 +73,37 @@ import Testing
     #expect(result.status == 0, "\(result.output.suffix(600))")
   }
 
-  @Test func `the scenario examples in the language reference run without errors`() throws {
-    let rows = try ManualPage("Scenario-language").exampleRows
+  @Test func `the examples in the manual's tables run without errors`() throws {
+    let rows = try ManualPage.all().filter { $0.text.contains("| Default | Example |") }
+      .flatMap(\.exampleRows)
     #expect(rows.count > 100)
-    for row in rows where row.section != Self.interactiveSectionTitle {
+    for row in rows {
       let firstLine = try #require(row.exampleLines.first, "\(row.syntax) has no example")
-      // Skip an example that is quoted from the manual's sample lesson or exercise, because another
-      // test runs those in full.
-      if ["Lessons", "Exercises"].contains(row.section),
-        row.precedingScenario.contains("\(firstLine)\n")
-      {
-        continue
-      }
-      let configuresCluster = firstLine.hasPrefix("world ") || firstLine.hasPrefix("compare ")
-      let text =
-        (configuresCluster
-        ? [firstLine, "request alice get x", "run 1s"] : [row.precedingScenario] + row.exampleLines)
-        .joined(separator: "\n")
-      #expect(throws: Never.self, "\(row.exampleLines)") {
-        var player = ScenarioPlayer(try Scenario(parsing: text))
-        try player.play()
-        #expect(player.passed && player.skippedCommands.isEmpty, "\(row.exampleLines)")
-      }
+      expectThatScenarioPasses(
+        firstLine.hasPrefix("world ")
+          ? [firstLine, "request alice get x", "run 1s"]
+          : [row.precedingScenario] + row.exampleLines)
     }
   }
 
-  @Test
-  func `the manual's examples of interactive commands are accepted at the prompt`()
-    throws
-  {
-    let page = try ManualPage("Scenario-language")
+  @Test(arguments: [CommandGuide.Topic.lessonLines, .display, .exerciseLines])
+  func `the help's examples of a lesson's lines fit the manual's samples`(
+    topic: CommandGuide.Topic
+  ) throws {
+    let sample = try Self.sample(of: topic)
+    let guides = CommandGuide.ofAllRecords.filter { $0.topic == topic && !$0.isInteractive }
+    #expect(guides.count >= 4)
+    for guide in guides {
+      let lines = try Self.exampleLines(of: guide)
+      // Another test runs the samples themselves.
+      if !sample.contains("\(lines[0])\n") { expectThatScenarioPasses([sample] + lines) }
+    }
+  }
+
+  @Test func `the help's examples of interactive commands are accepted at the prompt`() throws {
     var startingModels = [Model(history: History(Configuration()))]
-    for scenario in try page.codeBlocks("pbft").suffix(3).map({ try Scenario(parsing: $0) }) {
+    for topic in [CommandGuide.Topic.lessonLines, .exerciseLines] {
+      let scenario = try Scenario(parsing: Self.sample(of: topic))
       var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
       model.scenarioLibrary.demos = [
         DemoFile(
@@ -97,15 +131,10 @@ import Testing
         }
       }
     }
-    let rows = page.exampleRows.filter { $0.section == Self.interactiveSectionTitle }
+    let examples = try CommandGuide.ofAllRecords.filter(\.isInteractive).map(Self.exampleLines)
     #expect(
-      rows.count > 10 && !promptEverAccepts(["crash R9"]) && !promptEverAccepts(["solution"]))
-    for row in rows { #expect(promptEverAccepts(row.exampleLines), "\(row.exampleLines)") }
-  }
-
-  @Test func `the language reference documents every setting`() throws {
-    let documentedWords = try ManualPage("Scenario-language").exampleRows.flatMap(\.syntax)
-    #expect(Setting.allCases.map(\.keyword).filter { !documentedWords.contains($0) } == [])
+      examples.count > 10 && !promptEverAccepts(["crash R9"]) && !promptEverAccepts(["solution"]))
+    for lines in examples { #expect(promptEverAccepts(lines), "\(lines)") }
   }
 
   @Test(arguments: [("README.md", 2), ("\(ManualPage.folder)/Tutorial.md", 7)])
@@ -154,7 +183,7 @@ import Testing
 
     // Check that the code above is the manual's example.
     let source = try String(contentsOfFile: #filePath, encoding: .utf8)
-    let example = try #require(ManualPage("Using-the-library").codeBlocks("swift").first)
+    let example = try #require(ManualPage("File-formats").codeBlocks("swift").first)
     #expect(source.replacing("\n    ", with: "\n").contains(example))
   }
 }

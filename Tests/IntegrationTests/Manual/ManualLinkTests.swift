@@ -13,7 +13,7 @@ import Testing
 
   private func expectThatLinksResolve(in pages: [ManualPage]) {
     for page in pages { #expect(page.brokenLinks == [], "\(page)") }
-    #expect(pages.flatMap(\.links).count > 200)
+    #expect(pages.flatMap(\.links).count > 150)
   }
 
   @Test func `every link and picture resolves in the checkout`() throws {

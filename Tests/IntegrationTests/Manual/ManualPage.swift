@@ -9,12 +9,11 @@ struct ManualPage: CustomStringConvertible, Sendable {
   ///
   /// Such a table is recognised by the heading "Example" on its last column.
   struct Row {
-    let section: String
     /// The code spans of the first column.
     let syntax: [String]
     /// The code spans of the last column.
     let exampleLines: [String]
-    /// The text of the last scenario code block before the table.
+    /// The text of the last scenario code block before the table, if there is one.
     let precedingScenario: String
   }
 
@@ -76,17 +75,16 @@ struct ManualPage: CustomStringConvertible, Sendable {
 
   var exampleRows: [Row] {
     let scenarios = codeBlocks("pbft")
-    var (rows, section, scenarioCount, isInTable) = ([Row](), "", 0, false)
+    var (rows, scenarioCount, isInTable) = ([Row](), 0, false)
     for line in text.components(separatedBy: "\n") {
-      if line.hasPrefix("## ") { section = String(line.dropFirst(3)) }
       if line == "```pbft" { scenarioCount += 1 }
       if isInTable, line.hasPrefix("| ") {
         let cells = line.dropLast(2).components(separatedBy: " | ")
         rows.append(
           Row(
-            section: section, syntax: Self.codeSpans(cells[0]),
+            syntax: Self.codeSpans(cells[0]),
             exampleLines: Self.codeSpans(cells[cells.count - 1]),
-            precedingScenario: scenarios[scenarioCount - 1]))
+            precedingScenario: scenarios.prefix(scenarioCount).last ?? ""))
       }
       isInTable = line.hasSuffix("| Example |") || (isInTable && line.hasPrefix("|"))
     }

@@ -3,24 +3,22 @@ import GoldenSupport
 import Screens
 import Testing
 
-@Suite struct `The manual's Settings page` {
-  static let path = "Sources/Manual/Settings.md"
-  private static let heading = "## Actions\n"
+@Suite struct `The manual's description of the settings file` {
+  static let path = "Sources/Manual/Command-line.md"
 
   @Test func `the manual's example settings file parses without errors`() throws {
-    let textSplitAtCodeFences = try RepositoryFiles.text(of: Self.path).components(
-      separatedBy: "```")
-    let preferences = DisplayPreferences(
-      parsing: try #require(textSplitAtCodeFences.dropFirst().first))
+    let examples = try ManualPage(path: Self.path).codeBlocks("text")
+    let preferences = DisplayPreferences(parsing: try #require(examples.first))
     #expect(preferences.parseErrors == [])
     #expect(preferences.theme == Themes.light && preferences.playbackSpeed == .slow)
   }
 
   @Test func `the manual lists every action whose key can be changed in the settings file`() throws
   {
-    let currentText = try RepositoryFiles.text(of: Self.path)
-    let headingRange = try #require(currentText.range(of: Self.heading))
-    let page = String(currentText[..<headingRange.upperBound]) + Self.actionList
+    var page = try RepositoryFiles.text(of: Self.path)
+    let start = try #require(page.range(of: "\n**")).lowerBound
+    let end = try #require(page.range(of: "\n## Limits")).lowerBound
+    page.replaceSubrange(start..<end, with: Self.actionList)
     try expectGolden(page, at: Self.path)
   }
 

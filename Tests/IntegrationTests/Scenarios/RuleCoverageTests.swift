@@ -58,11 +58,7 @@ import Testing
   }
 
   @Test func `the manual's list of protocol rules is up to date`() throws {
-    let page = try RuleCatalogue.markdown(
-      ScenarioCorpus.combinedResults.sampleExplanations,
-      scenarios: RepositoryFiles.disabledRuleDemos())
-    let cataloguePath = "Sources/Manual/Rules.md"
-    try expectGolden(page, at: cataloguePath)
+    try expectGolden(RuleCatalogue.markdown, at: "Sources/Manual/Rules.md")
   }
 
   @Test func `the scenarios cover every reason that the program can give for a stalled request`() {

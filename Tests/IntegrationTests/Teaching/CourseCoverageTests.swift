@@ -58,21 +58,10 @@ import TmuxSupport
     }
   }
 
-  @Test func `the manual's course index matches the output of the "outline" command`() throws {
+  @Test func `the "outline" command lists every lesson and every topic`() throws {
     let parts = try Program.run("outline").output.split(separator: "\n## Index of topics\n")
     #expect(parts.count == 2 && CourseTopic.allCases.allSatisfy { parts[1].contains($0.question) })
-    try expectGolden(
-      """
-      # Course
-
-      The built-in lessons, in an order that a course can follow.
-
-      To open a lesson, give its name, as in `pbftscope 6-why-3f-1`. \
-      `pbftscope outline` prints the table below, with an index of topics, quiz questions and exercises. \
-      [Teaching and grading](Teaching-and-grading.md) explains how to present the lessons.
-
-      \(parts[0])
-      """, at: "Sources/Manual/Course.md")
+    for (name, _) in try Self.lessons() { #expect(parts[0].contains("`\(name)`"), "\(name)") }
   }
 
   @Test func `the README of the demos lists the lessons in their order`() throws {
@@ -88,7 +77,7 @@ import TmuxSupport
 
       These files are built into the program. `pbftscope 2` opens lesson 2, and `pbftscope demos` lists all files by topic.
       [exercises](exercises) has tasks to solve, and [rules](rules) shows what goes wrong without each protocol rule.
-      [Teaching and grading](../Sources/Manual/Teaching-and-grading.md) explains how to present and write lessons.
+      [Lessons, lectures and exports](../Sources/Manual/Lessons-and-lectures.md) explains how to present and write lessons.
 
       | Lesson | Subject | Minutes |
       |---|---|---|

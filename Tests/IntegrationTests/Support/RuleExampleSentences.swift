@@ -3,8 +3,7 @@ import Explanations
 import PBFT
 import Simulation
 
-/// Examples of the program's explanations, collected from real runs for the manual's list of
-/// protocol rules.
+/// Examples of the program's explanations, collected from real runs.
 ///
 /// One sentence is kept for each outcome of a rule, such as accepted or rejected. One is also kept
 /// for each reason why a node may be waiting.
@@ -38,9 +37,7 @@ struct RuleExampleSentences: Hashable, Sendable {
       guard formatter.protocol == .pbft || !conclusion.rule.applies(to: .pbft) else { return }
       let key = RuleResult(conclusion.rule, conclusion.verdict)
       guard sentencesByResult[key] == nil else { return }
-      let sentence = formatter.sentence(conclusion)
-      let f = formatter.cluster.faultsTolerated
-      sentencesByResult[key] = f == 1 ? sentence : "\(sentence). Here f = \(f)."
+      sentencesByResult[key] = formatter.sentence(conclusion)
     }
   }
 
