@@ -64,13 +64,6 @@ extension Rule {
   /// `auth=macs`.
   package var requiredSettingsText: String? { feature?.settingsText }
 
-  /// The kinds of value that a check of this rule may report, such as a view or a vote count.
-  ///
-  /// The list is empty for a rule that reports no result of its own.
-  /// ``RuleResult/forEachConclusion(of:_:)`` infers that rule's outcome from the results of other
-  /// rules.
-  public var quantities: [Quantity] { definition.reportedValueKinds }
-
   /// The guarantee that is lost if the rule is disabled.
   public var protectedProperty: ProtectedProperty {
     switch definition.purpose {

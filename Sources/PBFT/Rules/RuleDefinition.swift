@@ -10,9 +10,6 @@ package struct RuleDefinition: Sendable {
   let protocols: [ReplicationProtocol]
   package let topic: Topic
   let purpose: Purpose
-  /// The kinds of value, such as a view or a vote count, that a replica can report when it checks
-  /// this rule.
-  let reportedValueKinds: [Quantity]
   /// The optional feature that must be enabled for the rule to apply, or nil if the rule needs
   /// none.
   let feature: OptionalFeature?
@@ -23,14 +20,12 @@ package struct RuleDefinition: Sendable {
   init(
     name: String, title: String, source: Citation, _ statement: String,
     protocols: [ReplicationProtocol], topic: Topic, purpose: Purpose,
-    reportedValueKinds: [Quantity],
     feature: OptionalFeature? = nil, disablingPolicy: DisablingPolicy = .allowed,
     variants: [Variant] = []
   ) {
     (self.name, self.title, self.source, self.statement) = (name, title, source, statement)
     (self.protocols, self.topic, self.purpose) = (protocols, topic, purpose)
-    (self.reportedValueKinds, self.feature) = (reportedValueKinds, feature)
-    (self.disablingPolicy, self.variants) = (disablingPolicy, variants)
+    (self.feature, self.disablingPolicy, self.variants) = (feature, disablingPolicy, variants)
   }
 
   /// The subject area of a rule.
