@@ -16,7 +16,8 @@ extension TextLimits {
       var index: Int = 0
       var lineNumber: Int = 0
       var commandCount: Int = 0
-      while index < count {
+      // A file with more lines is refused for that reason.
+      while index < count, lineNumber < maxLineCount {
         lineNumber += 1
         while index < count, base[index] == 0x20 || base[index] == 0x09 { index += 1 }
         var word: UInt64 = 0
