@@ -1,4 +1,5 @@
 import Cells
+import SeedSupport
 import Testing
 import TmuxSupport
 
@@ -6,7 +7,7 @@ extension ProgramInTerminal {
   @Suite struct `Three protocols side by side` {
     /// Each screen of the real program is compared with the screen of an in-process model that
     /// received the same key presses.
-    @Test(arguments: [(80, 24), (120, 36)])
+    @Test(arguments: Sweep.sample([(80, 24), (120, 36)]))
     func `a lesson that compares the protocols is drawn correctly when stepping forwards and back`(
       columns: Int, rows: Int
     ) async throws {

@@ -79,7 +79,8 @@ import Testing
   @Test(arguments: sampledPlaces) func `no such key acts behind it`(place: Place) throws {
     let start = try program(after: "lll3c" + place.opening)
     try #require(owner(in: start.model) == place.owner)
-    let characters = (0x20...0x7E).map { Character(Unicode.Scalar($0)) }
+    let printable = (0x20...0x7E).map { Character(Unicode.Scalar($0)) }
+    let characters = " ?:qcU0" + Sweep.sample(printable, offset: place.opening.count)
     let keys = characters.filter { !place.exempt.contains($0) }.map(Key.character)
     for key in keys + [.delete, .backspace, .control("w"), .control("k"), .wordLeft] {
       var program = start

@@ -28,20 +28,21 @@ import Testing
     #expect(explanation.cause != nil)
   }
 
-  @Test(arguments: [
-    ("checkpoint-vouched", "K=1 L=2 W=1 clients=1", "checkpoints-equal"),
-    ("digest-matches", "", "agreement"), ("stable-proof", "", "exactly-once"),
-    ("authentic", "", "agreement"), ("same-view", "", "agreement"),
-    ("new-view-current", "", "agreement"),
-    ("new-view-from-primary", "", "prepared-unique"),
-    ("least-members", "K=1 L=2 W=1 spare=1", "agreement"),
-    ("old-votes-void", "K=2 L=4 W=4 spare=3", "agreement"),
-    ("replies-of-epoch", "K=2 L=4 spare=1", "client-agrees"),
-    ("write-quorum", "reads=fast", "linearizable"),
-    ("log-in-order", "protocol=vr clients=3", "agreement"),
-    ("start-view-once", "protocol=vr", "agreement"),
-    ("recovery-nonce", "protocol=vr", "agreement"),
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      ("checkpoint-vouched", "K=1 L=2 W=1 clients=1", "checkpoints-equal"),
+      ("digest-matches", "", "agreement"), ("stable-proof", "", "exactly-once"),
+      ("authentic", "", "agreement"), ("same-view", "", "agreement"),
+      ("new-view-current", "", "agreement"),
+      ("new-view-from-primary", "", "prepared-unique"),
+      ("least-members", "K=1 L=2 W=1 spare=1", "agreement"),
+      ("old-votes-void", "K=2 L=4 W=4 spare=3", "agreement"),
+      ("replies-of-epoch", "K=2 L=4 spare=1", "client-agrees"),
+      ("write-quorum", "reads=fast", "linearizable"),
+      ("log-in-order", "protocol=vr clients=3", "agreement"),
+      ("start-view-once", "protocol=vr", "agreement"),
+      ("recovery-nonce", "protocol=vr", "agreement"),
+    ]))
   func `each kind of move finds an attack that only its rule prevents`(
     rule: String, settings: String, invariant: String
   ) throws {

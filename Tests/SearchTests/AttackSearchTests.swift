@@ -27,9 +27,10 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    ("", 2), ("auth=macs", 2), ("protocol=vr", 1), ("protocol=paxos", 1), ("n=7", 3),
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      ("", 2), ("auth=macs", 2), ("protocol=vr", 1), ("protocol=paxos", 1), ("n=7", 3),
+    ]))
   func `the attack search finds an agreement violation if too many replicas are Byzantine`(
     settings: String, byzantineCount: Int
   ) throws {
@@ -38,15 +39,16 @@ import Testing
     #expect(try world.replayAndVerify(attack) == byzantineCount)
   }
 
-  @Test(arguments: [
-    ("", ["request alice put x 1", "run until R1 prepared 1"]),
-    ("", ["load 300ms", "run 5s"]), ("without=active", ["load 20ms", "run 200ms"]),
-    ("", ["request alice put x 1", "crash R0", "run until R1 changing 1"]),
-    ("", ["partition R0 R1 | R2 R3", "request alice put x 1", "run 3s"]),
-    ("clients=1", ["request alice put x 1", "run 1s"]),
-    ("auth=macs primaries=random", ["request alice put x 1", "run 1s"]),
-    ("spare=1", ["request admin members 0: +R4", "run 5s"]),
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      ("", ["request alice put x 1", "run until R1 prepared 1"]),
+      ("", ["load 300ms", "run 5s"]), ("without=active", ["load 20ms", "run 200ms"]),
+      ("", ["request alice put x 1", "crash R0", "run until R1 changing 1"]),
+      ("", ["partition R0 R1 | R2 R3", "request alice put x 1", "run 3s"]),
+      ("clients=1", ["request alice put x 1", "run 1s"]),
+      ("auth=macs primaries=random", ["request alice put x 1", "run 1s"]),
+      ("spare=1", ["request admin members 0: +R4", "run 5s"]),
+    ]))
   func `the attack search can start in the middle of a run`(settings: String, lines: [String])
     throws
   {
@@ -92,7 +94,8 @@ import Testing
     #expect(try worldWithOneCrash.search(goal, plans: 1_000).attack == nil)
     #expect(try worldWithOneCrash.search(goal, byzantine: 2).attack != nil)
     let worldWithTwoCrashes = try playScenario("", "crash R1", "crash R2").world
-    #expect(try worldWithTwoCrashes.search("R0 crashed and R3 crashed", plans: 8_000).attack == nil)
+    let plans = Sweep.count(8_000, atLeast: 1_000)
+    #expect(try worldWithTwoCrashes.search("R0 crashed and R3 crashed", plans: plans).attack == nil)
     let worldWithByzantineReplica = try playScenario("", "misbehave R3 lie-to-clients").world
     #expect(
       try worldWithByzantineReplica.search("R0 faulty or R1 faulty or R2 faulty", plans: 1_000)

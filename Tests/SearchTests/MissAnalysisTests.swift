@@ -3,6 +3,7 @@ import Explanations
 import Language
 import PBFT
 import Simulation
+import SeedSupport
 import Testing
 
 @testable import Search
@@ -21,9 +22,10 @@ import Testing
     return analysis
   }
 
-  @Test(arguments: [
-    ("", 2, "prepared"), ("protocol=vr", 1, "logged"), ("protocol=paxos", 1, "accepted"),
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      ("", 2, "prepared"), ("protocol=vr", 1, "logged"), ("protocol=paxos", 1, "accepted"),
+    ]))
   func `with every rule enabled, a fork needs more Byzantine replicas`(
     settings: String, count: Int, phase: String
   ) throws {

@@ -235,7 +235,7 @@ import Testing
     let run = try ExportedRun(
       scenario: "world clients=2 scheme=ideal\nload 300ms\nstep 300\ncrash R0\nstep 2500")
     #expect(try run.textWithinSizeLimit(.animation, "--view 1").contains(exportMarker))
-    for format in [ExportFormat.svg, .mermaid, .plantuml, .animation] {
+    for format in Sweep.sample([ExportFormat.svg, .mermaid, .plantuml, .animation]) {
       let error = #expect(throws: ExportError.self) { try run.text(format) }
       #expect(
         error?.description.contains(

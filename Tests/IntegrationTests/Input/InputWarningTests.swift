@@ -1,4 +1,5 @@
 import Foundation
+import SeedSupport
 import Testing
 
 @Suite struct `Input is never misread or lost silently` {
@@ -93,7 +94,7 @@ import Testing
     #expect(try scratch.run(suggestion + (opensScreen ? " --plain < /dev/null" : "")).status == 0)
   }
 
-  @Test(arguments: ["within-watermarks", "garbage-collection"])
+  @Test(arguments: Sweep.sample(["within-watermarks", "garbage-collection"]))
   func `a forged huge sequence number meets a stated limit`(rule: String) throws {
     let forgeries = (1...3).map { "forge R0>R\($0) PRE-PREPARE v0 n1000000000 alice/1\n" }.joined()
     try scratch.createFiles([

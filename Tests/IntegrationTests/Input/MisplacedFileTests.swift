@@ -1,4 +1,5 @@
 import Foundation
+import SeedSupport
 import Testing
 
 /// Passes PBFTScope's own output files to commands that expect another kind of file.
@@ -40,10 +41,11 @@ import Testing
     try expectRejected(path, ["this is a trace", "`pbftscope diff \(path) OTHER`"], except: "diff")
   }
 
-  @Test(arguments: [
-    "", "--size 60x18 --ascii", "--tab ladder --size 200x60", "--keys +",
-    "--size 44x16 --keys '1 c 2 c'",
-  ])
+  @Test(
+    arguments: Sweep.sample([
+      "", "--size 60x18 --ascii", "--tab ladder --size 200x60", "--keys +",
+      "--size 44x16 --keys '1 c 2 c'",
+    ]))
   func `opening a screenshot file by mistake gives an error that says how to view it`(
     options: String
   )

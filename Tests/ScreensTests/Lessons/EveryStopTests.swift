@@ -83,7 +83,7 @@ import Testing
       + Sweep.sample(ScreenDriver.lectureParts(), offset: offset)
   }
 
-  @Test(arguments: sizes)
+  @Test(arguments: [sizes[0]] + Sweep.sample(sizes.dropFirst(), offset: 3))
   func `each stop shows what it points at, and its whole text, also after a crash and Space`(
     columns: Int, rows: Int
   ) throws {

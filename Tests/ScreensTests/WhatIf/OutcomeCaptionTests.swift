@@ -1,5 +1,6 @@
 import Cells
 import PBFT
+import SeedSupport
 import Simulation
 import Testing
 
@@ -48,7 +49,7 @@ import Testing
 
   @Test func `no entry of the menu draws its outcome over a log or a picture`() throws {
     try ScreenDriver.forEachOutcomeOfMenu { name, driver in
-      for (columns, rows) in [(80, 24), (120, 36), (44, 16)] {
+      for (columns, rows) in Sweep.sample([(80, 24), (120, 36), (44, 16)], offset: name.count) {
         driver.resize(columns, rows)
         try checkCaption(driver, name)
         checkLogs(driver, name)

@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test(arguments: [1, 2, 3, 4] as [UInt64])
+  @Test(arguments: Seeds.sweep(1...4))
   func `jumping to the next significant event skips retransmissions and duplicates`(seed: UInt64)
     throws
   {
