@@ -26,8 +26,9 @@ final class LineReader {
   func nextLine() throws(FileError) -> ArraySlice<UInt8>? {
     while true {
       if let line = splitter.nextLine() {
+        if line.isEmpty { return line }
         try check(line, number: lineNumber)
-        if !line.isEmpty { isAtFirstText = false }
+        isAtFirstText = false
         return line
       }
       if splitter.isFinished { return nil }
