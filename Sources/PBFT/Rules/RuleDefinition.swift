@@ -25,7 +25,9 @@ package struct RuleDefinition: Sendable {
   ) {
     (self.name, self.title, self.source, self.statement) = (name, title, source, statement)
     (self.protocols, self.topic, self.purpose) = (protocols, topic, purpose)
-    (self.feature, self.disablingPolicy, self.variants) = (feature, disablingPolicy, variants)
+    self.feature = feature
+    self.disablingPolicy = disablingPolicy
+    self.variants = variants
   }
 
   /// The subject area of a rule.
