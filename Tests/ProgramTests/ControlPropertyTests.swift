@@ -61,11 +61,7 @@ import Testing
   private static func problemOfSwallowedKey(
     _ effect: UpdateEffect, from before: HeadlessProgram, to after: HeadlessProgram
   ) -> String? {
-    // An open question takes the place of the text about a step, and big mode has no timeline.
-    if after.model.hasOpenQuestion, after.model.history.step != before.model.history.step {
-      return nil
-    }
-    return effect == .none && after.screen == before.screen ? "the key changed nothing" : nil
+    effect == .none && after.screen == before.screen ? "the key changed nothing" : nil
   }
 
   private static func problemOfSpace(_ before: HeadlessProgram) -> String? {

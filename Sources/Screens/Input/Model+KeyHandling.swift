@@ -86,6 +86,14 @@ extension Model {
     return "\"\(character)\" is \(scriptName); switch the keyboard to a Latin layout"
   }
 
+  /// Names the step where nothing else shows it.
+  ///
+  /// An open question takes the place of the text about a step, and big mode has no timeline.
+  private mutating func announceHiddenStep() {
+    guard hasOpenQuestion, display.isBigMode, notice == nil else { return }
+    notice = Notice("step \(history.step)")
+  }
+
   /// Performs the action of a key or click, or throws if the action is unavailable.
   mutating func perform(_ action: Action) throws(InputRefusal) -> UpdateEffect {
     if let rejection = world.isAvailable(action)
@@ -94,14 +102,19 @@ extension Model {
       throw InputRefusal(rejection)
     }
     switch action {
-    case .forward: try stepForward()
-    case .back: try performHistoryCommand(.back(1))
+    case .forward:
+      try stepForward()
+      announceHiddenStep()
+    case .back:
+      try performHistoryCommand(.back(1))
+      announceHiddenStep()
     case .stepToSignificantEvent(let direction):
       if direction > 0 {
         try skipToNextSignificantStep()
       } else {
         try skipToPreviousSignificantStep()
       }
+      announceHiddenStep()
     case .pageUpOrDown(let direction): return try moveToStopOrStep(isForwards: direction > 0)
     case .next(let target): try begin(PendingWork(.next(target), in: history))
     case .previous(let target): try performHistoryCommand(.previous(target))

@@ -91,6 +91,15 @@ import Testing
     }
   }
 
+  @Test(arguments: [Key.left, .right])
+  func `a step during a question in big mode shows its number`(key: Key) throws {
+    var driver = try ScreenDriver("", "step 6")
+    driver.pressKeys("+ A")
+    try #require(driver.model.hasOpenQuestion && driver.model.display.isBigMode)
+    driver.press(key)
+    driver.expect("step \(driver.model.history.step)")
+  }
+
   @Test(arguments: 0..<7)
   func `the keys of a slide clicker, such as Page Down, never quit or discard history`(
     _ index: Int
