@@ -44,7 +44,7 @@ let warm: [SwiftSetting] =
 /// For the What if menu's search, which runs after every character that is typed.
 let warmInAllBuilds: [SwiftSetting] = common + flags("-Osize", "-disable-cmo")
 
-/// For the screens and the exports, which take longer to optimise than their tests gain by it.
+/// For the prompt, the screens and the exports, whose tests gain less than optimising them takes.
 let coldInTests: [SwiftSetting] = warm + flags("-Onone", if: .when(traits: ["TestBuild"]))
 
 /// For sentences, parsers, subcommands and tests.
@@ -94,7 +94,7 @@ let package = Package(
       name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: warmInTests),
     .target(
       name: "PromptLanguage", dependencies: ["PBFT", "Simulation", "Language"],
-      swiftSettings: warm),
+      swiftSettings: coldInTests),
     .target(
       name: "Explanations",
       dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
