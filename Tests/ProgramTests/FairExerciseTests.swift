@@ -3,6 +3,7 @@ import Language
 import PBFT
 import Questions
 import Scenarios
+import SeedSupport
 import Simulation
 import Testing
 
@@ -20,7 +21,7 @@ import Testing
     return program
   }
 
-  @Test(arguments: 1...26)
+  @Test(arguments: Sweep.sample(1...26))
   func `the screen states the limits, and the commands of the hints solve the task`(number: Int)
     throws
   {

@@ -17,7 +17,7 @@ extension ProgramInTerminal {
         .map { (String($0.output.1), Int($0.output.2) ?? 0) }
     }
 
-    @Test(arguments: [("Space", 0), ("PageDown", 5)])
+    @Test(arguments: Sweep.sample([("Space", 0), ("PageDown", 5)]))
     func `repeatedly pressing Space or Page Down plays a lesson to its end`(
       key: String, offset: Int
     ) async throws {

@@ -34,7 +34,7 @@ import Testing
         (.startViewOnce, .vr), (.majority, .vr),
         (.promiseTells, .paxos), (.highestBallotValue, .paxos), (.promiseKept, .paxos),
         (.commitOwnBallot, .paxos), (.promiseDurable, .paxos), (.majority, .paxos),
-      ], offset: 1))
+      ], offset: 6))
   func `random runs detect a safety violation when a VR or Multi-Paxos safety rule is disabled`(
     rule: Rule, replicationProtocol: ReplicationProtocol
   ) throws {

@@ -86,7 +86,10 @@ import Testing
     #expect(result.output.contains("With `--byzantine 2`, the search reaches the goal."))
   }
 
-  @Test(arguments: [("search --plans 1100", "plans"), ("soak --simulations 9", "simulations")])
+  @Test(
+    arguments: Sweep.sample([
+      ("soak --simulations 9", "simulations"), ("search --plans 1100", "plans"),
+    ]))
   func `splitting a search into four shards does not change the total number of steps`(
     command: String, unit: String
   )

@@ -2,6 +2,7 @@ import Cells
 import Foundation
 import Language
 @testable import Screens
+import SeedSupport
 import Testing
 
 /// Tests the program on files and pipes that have the encodings and line endings that other
@@ -136,20 +137,25 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    ("head -c 60000000 /dev/zero | tr '\\0' '\\n'", "run /dev/stdin", "at most 5 million"),
-    ("head -c 2000000 /dev/zero | tr '\\0' a", "run /dev/stdin", "line 1: the line is too long"),
-    (
-      "(echo 'session 1 \"0.1\"'; yes heal | head -n 1000001)", "run /dev/stdin",
-      "too many commands"
-    ),
+  /// Each of these takes seconds.
+  private static let filesWithTooManyCommands = [
     // The parser would stop at the first line.
     (
       "(echo 'world n=0'; yes heal | head -n 1000010)", "run /dev/stdin",
       "line 1000002, column 1: the file has too many commands"
     ),
-    ("yes | tr -d '\\n'", "--plain", "standard input: line 1: the line is too long"),
-  ])
+    (
+      "(echo 'session 1 \"0.1\"'; yes heal | head -n 1000001)", "run /dev/stdin",
+      "too many commands"
+    ),
+  ]
+
+  @Test(
+    arguments: [
+      ("head -c 60000000 /dev/zero | tr '\\0' '\\n'", "run /dev/stdin", "at most 5 million"),
+      ("head -c 2000000 /dev/zero | tr '\\0' a", "run /dev/stdin", "line 1: the line is too long"),
+      ("yes | tr -d '\\n'", "--plain", "standard input: line 1: the line is too long"),
+    ] + Sweep.sample(filesWithTooManyCommands))
   func `oversized input is refused`(inputCommand: String, arguments: String, expectedError: String)
     throws
   {

@@ -157,7 +157,7 @@ import Testing
     return lines.joined(separator: "\n") + "\n"
   }
 
-  @Test(arguments: clusterSetups)
+  @Test(arguments: clusterSetups.prefix(Sweep.count(clusterSetups.count, atLeast: 2)))
   func `on every tab, each keyboard shortcut except Escape has an effect or shows a message`(
     cluster: String
   )

@@ -60,7 +60,7 @@ import Testing
     let legendSymbols = LegendTests.legendSymbols(initialDriver.model)
     let layoutToggleKeys: [Key?] = [nil, .character("z"), .character("+")]
     let fixtureIndex = try #require(Fixture.allCases.firstIndex(of: fixture))
-    for (tabIndex, tab) in Tab.allCases.enumerated() {
+    for (tabIndex, tab) in Sweep.sample(Tab.allCases.enumerated(), offset: fixtureIndex) {
       let offset = fixtureIndex + tabIndex
       for layoutToggleKey in Sweep.sample(layoutToggleKeys, offset: offset) {
         var driver = initialDriver

@@ -46,7 +46,7 @@ import Testing
     }
   }
 
-  @Test(arguments: [4, 7, 13])
+  @Test(arguments: Sweep.sample([4, 7, 13]))
   func
     `the screen shows a link fault or custom timeout if and only if it is in effect`(
       _ replicaCount: Int

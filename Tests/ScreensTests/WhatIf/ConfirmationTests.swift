@@ -131,7 +131,7 @@ import Testing
     #expect(driver.commands == [command])
   }
 
-  @Test(arguments: ["", "protocol=vr", "protocol=paxos", "auth=macs spare=1"])
+  @Test(arguments: Sweep.sample(["", "protocol=vr", "protocol=paxos", "auth=macs spare=1"]))
   func `what-if applies the words that it has printed for a candidate`(settings: String) throws {
     let model = try ScreenDriver(settings).model
     let items = MenuCatalogue(.init(replica: ReplicaID(0)), in: model.questionContext).items

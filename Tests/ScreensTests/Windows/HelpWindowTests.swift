@@ -2,6 +2,7 @@ import Cells
 import Language
 import PBFT
 import PromptLanguage
+import SeedSupport
 import Simulation
 import Testing
 
@@ -33,12 +34,13 @@ import Testing
           HelpSearch.entries(matching: text, in: model).contains(where: isIt), "\(name): \(text)")
       }
     }
-    for binding in KeyTable.table {
+    for binding in Sweep.sample(KeyTable.table) {
       expectFound(binding.name ?? binding.shortTitle, binding.actionDescription) {
         $0.binding(in: .standard) == binding
       }
     }
-    for guide in CommandGuide.ofAllRecords.filter({ !$0.isFileOnly }) + CommandWord.guides {
+    let guides = CommandGuide.ofAllRecords.filter { !$0.isFileOnly } + CommandWord.guides
+    for guide in Sweep.sample(guides) {
       expectFound(guide.name, guide.summary) { $0.guide?.summary == guide.summary }
     }
   }

@@ -94,8 +94,13 @@ import Testing
     var hash = UInt64(0xCBF2_9CE4_8422_2325)
     for command in recordedRun.commands {
       for traceEvent in try world.perform(command) {
-        for byte in Trace.line(traceEvent).utf8 {
-          hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3
+        // Without optimisation, a `for` loop over the bytes takes longer than the simulation.
+        Trace.line(traceEvent).withCString { start in
+          var byte = start
+          while byte.pointee != 0 {
+            hash = (hash ^ UInt64(UInt8(bitPattern: byte.pointee))) &* 0x100_0000_01B3
+            byte = byte.successor()
+          }
         }
       }
     }
