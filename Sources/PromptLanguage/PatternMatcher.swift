@@ -1,16 +1,12 @@
 internal import Language
 
 /// Matches a line that the user typed against the accepted wordings of a command.
-struct PatternMatcher {
+///
+/// Matching a list is recursive, and a copy of the context at each level would overflow the stack.
+final class PatternMatcher {
   /// The result of matching one part of a pattern: the captured values, and the index of the next
   /// unread word or symbol.
   typealias Match = (values: [String], end: Int)
-
-  /// Caches the matches of each named sub-pattern at each position, so that matching a list does
-  /// not take exponential time.
-  private final class Cache {
-    var matches: [Int: [String: [Match]]] = [:]
-  }
 
   let line: String
   /// The words, numbers and punctuation marks of `line` that are to be matched.
@@ -18,7 +14,9 @@ struct PatternMatcher {
   let context: PromptContext
   /// Filler words, such as `the` and `please`, that the matcher may skip.
   let ignoredWords: Set<String>
-  private let cache: Cache = Cache()
+  /// The matches of each named sub-pattern at each position, so that matching a list does not take
+  /// exponential time.
+  private var cache: [Int: [String: [Match]]] = [:]
 
   init(line: String, terms: [Term], context: PromptContext, ignoredWords: Set<String> = []) {
     (self.line, self.terms, self.context, self.ignoredWords) = (line, terms, context, ignoredWords)
@@ -122,13 +120,13 @@ struct PatternMatcher {
     guard CommandPattern.isPlaceholder(choice) else {
       return matchSkippingFillers(from: start) { end(of: choice, at: $0).map { ([""], $0) } }
     }
-    if let cached = cache.matches[start]?[choice] { return cached }
+    if let cached = cache[start]?[choice] { return cached }
     let placeholderMatches: [Match] =
       PatternPlaceholder(rawValue: choice).map { slot in
         matchSkippingFillers(from: start) { match(slot, at: $0) }
       }
       ?? matches(ofSubpattern: choice, at: start)
-    cache.matches[start, default: [:]][choice] = placeholderMatches
+    cache[start, default: [:]][choice] = placeholderMatches
     return placeholderMatches
   }
 
