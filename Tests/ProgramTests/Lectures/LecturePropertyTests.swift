@@ -25,7 +25,7 @@ import Testing
     "J↓<", "J↑↑>>", "JrA \"title\" #1\n", "J↑\n   ", "\"note\"\n",
   ]
 
-  @Test(arguments: Seeds.sweep(1...30, keeping: [146, 165, 197]))
+  @Test(arguments: Seeds.sweep(1...60, keeping: [146, 165, 197]))
   func `the export passes check, and repeats each outcome in any order`(seed: UInt64) throws {
     var random = SplitMix64(seed)
     let folder = try LectureFolder()

@@ -20,7 +20,7 @@ import Testing
     "load 300ms; run 700ms", "run until R1 executed 1; silence R0",
   ]
 
-  @Test(arguments: Seeds.sweep(1...50))
+  @Test(arguments: Seeds.sweep(1...80))
   func `begins when the moment first holds, does what its line says, and is undone by U`(
     seed: UInt64
   ) throws {
