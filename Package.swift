@@ -44,7 +44,7 @@ let warm: [SwiftSetting] =
 /// For the What if menu's search, which runs after every character that is typed.
 let warmInAllBuilds: [SwiftSetting] = common + flags("-Osize", "-disable-cmo")
 
-/// For the prompt, the screens and the exports, whose tests gain less than optimising them takes.
+/// For the prompt, screens and exports, which take longer to optimise than their tests gain by it.
 let coldInTests: [SwiftSetting] = warm + flags("-Onone", if: .when(traits: ["TestBuild"]))
 
 /// For sentences, parsers, subcommands and tests.
