@@ -1,4 +1,5 @@
 internal import PBFT
+internal import Simulation
 
 /// The words of all entries, and the points that each entry earns for a text.
 struct MenuIndex: Sendable {
@@ -31,7 +32,7 @@ struct MenuIndex: Sendable {
   private let terms: Set<String>
 
   init(_ items: [MenuItem]) {
-    entries = items.map { Entry(item: $0, own: SearchWords(of: $0)) }
+    entries = items.map { Entry(item: $0, own: OwnTexts(of: $0).words) }
     let all = entries.flatMap { [$0.own, $0.item.searchWords] }.uniqued()
     words = Set(all.flatMap(\.words) + Terms.synonyms)
     terms = Set(all.flatMap(\.terms))
@@ -79,16 +80,42 @@ struct MenuIndex: Sendable {
   }
 }
 
-extension SearchWords {
-  fileprivate convenience init(of item: MenuItem) {
+/// The texts that follow from an entry itself.
+private struct OwnTexts: Hashable {
+  /// The words of the entries of a new cluster.
+  ///
+  /// Most entries have the same texts in every state, and reading them takes longer than a search.
+  private static let usualWords: [OwnTexts: SearchWords] = {
+    let context = QuestionContext(newCluster: Configuration())
+    let items = MenuCatalogue(.init(replica: context.replica), in: context).items
+    return Dictionary(uniqueKeysWithValues: Set(items.map(OwnTexts.init)).map { ($0, $0.read()) })
+  }()
+
+  private let rows: [String]
+  private let names: String
+  private let keywords: String
+  private let command: String
+  private let related: String
+  private let explanation: String
+
+  init(of item: MenuItem) {
     let disablesRule = item.group == .rules && !item.isRepair
     // The name of a rule, such as `not-from-primary`, is no sentence.
     var command = item.group == .rules ? "" : item.name
     if case .setting(_, let value) = item.effect { command += "\n\(item.name)=\(value)" }
-    self.init(
-      rows: [item.title, item.shownText].uniqued(), names: item.otherNames,
-      keywords: "\(item.tag), \(item.keywords)", phrasings: command,
-      related: disablesRule ? "no disable without rule \(item.name)" : "",
-      explanation: item.explanation)
+    self.command = command
+    rows = [item.title, item.shownText].uniqued()
+    names = item.otherNames
+    keywords = "\(item.tag), \(item.keywords)"
+    related = disablesRule ? "no disable without rule \(item.name)" : ""
+    explanation = item.explanation
+  }
+
+  var words: SearchWords { Self.usualWords[self] ?? read() }
+
+  private func read() -> SearchWords {
+    SearchWords(
+      rows: rows, names: names, keywords: keywords, phrasings: command, related: related,
+      explanation: explanation)
   }
 }
