@@ -130,7 +130,7 @@ public final class Tmux: Sendable {
 
   /// Polls `value` until it satisfies `isExpected`, and returns it; throws after ``timeout``.
   ///
-  /// Most polls start a shell and tmux, so a long wait polls less often than a short one.
+  /// Most polls start tmux, so a long wait polls less often than a short one.
   @discardableResult
   public func eventually<Value>(
     _ expectation: String, _ value: () throws -> Value, until isExpected: (Value) -> Bool
@@ -168,15 +168,19 @@ public final class Tmux: Sendable {
 
   @discardableResult
   private func tmux(_ arguments: [String]) throws -> String {
-    try Self.shell(
-      "exec tmux -u -S \(socketPath.shellQuoted) \(arguments.map(\.shellQuoted).joined(separator: " "))"
-    )
+    let words: [String] = ["tmux", "-u", "-S", socketPath] + arguments
+    return try Self.output(of: words.joined(separator: " "), runProgram(words))
   }
 
   /// Runs a shell command and returns its output, or throws if the command fails.
   @discardableResult
   public static func shell(_ command: String) throws -> String {
-    let result = try runShell(command)
+    try output(of: command, runShell(command))
+  }
+
+  private static func output(of command: String, _ result: (status: Int32, output: String)) throws
+    -> String
+  {
     let text = result.output.trimmingSuffix { $0.isNewline }
     guard result.status == 0 else {
       throw TimeoutError(expected: "`\(command)` succeeds", found: text)
