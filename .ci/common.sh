@@ -30,11 +30,12 @@ show_progress() {
   start=$(date +%s) line='' shown='' shown_at=0
   while sleep 1 && [ -e "$scratch/in-progress" ]; do
     seconds=$(($(date +%s) - start))
-    # Finding the progress takes time from the work itself.
+    # Finding the progress takes time from the work itself, so it is done seldom, and only to show it.
+    if [ ! -t 2 ] && [ $((seconds - shown_at)) -lt "$1" ]; then continue; fi
     if [ "$seconds" -lt 10 ] || [ $((seconds % 3)) = 0 ]; then line=$(progress); fi
     if [ -t 2 ]; then
       printf '\r%-79.79s\r' "pbftscope: $seconds s, $line" >&2
-    elif [ "$line" != "$shown" ] && [ $((seconds - shown_at)) -ge "$1" ]; then
+    elif [ "$line" != "$shown" ]; then
       say "$seconds s, $line"
       shown=$line shown_at=$seconds
     fi
