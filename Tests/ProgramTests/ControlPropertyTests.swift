@@ -41,8 +41,11 @@ import Testing
       program.model.notice = nil
       let before = program
       let effect = program.press(key)
+      let screen = program.screen
+      let isSwallowed = effect == .none && screen == before.screen
       var problems = [
-        Self.problemOfSwallowedKey(effect, from: before, to: program), Self.problemOfSpace(program),
+        isSwallowed ? "the key changed nothing" : nil,
+        Self.problemOfSpace(program, showing: screen),
       ]
       if Self.givesCommand(key, from: before, to: program) {
         problems.append(Self.problemOfUndo(from: before, to: program))
@@ -58,14 +61,11 @@ import Testing
     #expect(undoneCount > 0)
   }
 
-  private static func problemOfSwallowedKey(
-    _ effect: UpdateEffect, from before: HeadlessProgram, to after: HeadlessProgram
-  ) -> String? {
-    effect == .none && after.screen == before.screen ? "the key changed nothing" : nil
-  }
-
-  private static func problemOfSpace(_ before: HeadlessProgram) -> String? {
-    let label = before.footer.firstMatch(of: #/space (\w+)/#).map { String($0.1) }
+  private static func problemOfSpace(_ before: HeadlessProgram, showing screen: CellBuffer)
+    -> String?
+  {
+    let footer = screen.text.split(separator: "\n").last ?? ""
+    let label = footer.firstMatch(of: #/space (\w+)/#).map { String($0.1) }
     var after = before
     let effect = after.press(.character(" "))
     let (old, new) = (before.model, after.model)

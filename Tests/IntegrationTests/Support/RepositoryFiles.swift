@@ -23,9 +23,11 @@ enum RepositoryFiles {
     // Build the regex outside the loop, because compiling it takes longer than matching it.
     let pattern =
       #/\s*(?:@\w+ )?(?:public |internal |package |private |fileprivate )?(?:@\w+ )?import (?:struct |class |enum |func )?(\w+)/#
-    return try text(of: file).split(separator: "\n").filter { $0.contains("import ") }.compactMap {
-      line in
-      line.prefixMatch(of: pattern).map { String($0.output.1) }
+    return try text(of: file).utf8.split(separator: UInt8(ascii: "\n")).compactMap { bytes in
+      let line = String(Substring(bytes))
+      // Searching a string is slow without optimisation, and this searches all of `Sources`.
+      guard strstr(line, "import ") != nil else { return nil }
+      return line.prefixMatch(of: pattern).map { String($0.output.1) }
     }
   }
 

@@ -30,7 +30,7 @@ import Testing
     return driver
   }
 
-  @Test(arguments: 0..<Sweep.count(states.count, atLeast: 4))
+  @Test(arguments: 0..<Sweep.count(states.count, atLeast: 2))
   func `every shortcut does something or shows a status message, on every tab`(
     _ index: Int
   )

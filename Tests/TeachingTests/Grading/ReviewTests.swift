@@ -238,7 +238,7 @@ import Testing
   @Test func `an answer with too many readings is marked`() throws {
     let exercise = try Exercise("task \"t\"\ngoal alice/1 accepted\nlimit 1s")
     let grade = exercise.grade(
-      String(repeating: "Maybe I will cut R1>R2 at some point\n", count: 30))
+      String(repeating: "Maybe I will cut R1>R2 at some point\n", count: 10))
     #expect(grade.review?.reason.hasPrefix("too many lines") == true)
     let essay = try Self.partition.get().grade(
       String(repeating: "Some text\n", count: 300) + "heal")
