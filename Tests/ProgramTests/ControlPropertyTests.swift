@@ -64,8 +64,7 @@ import Testing
   private static func problemOfSpace(_ before: HeadlessProgram, showing screen: CellBuffer)
     -> String?
   {
-    let footer = screen.text.split(separator: "\n").last ?? ""
-    let label = footer.firstMatch(of: #/space (\w+)/#).map { String($0.1) }
+    let label = screen.footer.firstMatch(of: #/space (\w+)/#).map { String($0.1) }
     var after = before
     let effect = after.press(.character(" "))
     let (old, new) = (before.model, after.model)

@@ -93,7 +93,7 @@ struct HeadlessProgram {
   }
 
   var screen: CellBuffer { draw(model, Self.size) }
-  var footer: String { String(screen.text.split(separator: "\n").last ?? "") }
+  var footer: String { screen.footer }
 
   /// The commands that led to the current step.
   var commands: [String] {
@@ -106,4 +106,9 @@ struct HeadlessProgram {
     copy.notice = nil
     return draw(copy, Self.size)
   }
+}
+
+extension CellBuffer {
+  /// The last line, which names the keys.
+  var footer: String { String(text.split(separator: "\n").last ?? "") }
 }
