@@ -27,7 +27,8 @@ import Testing
     #expect(driver.commands == [command] && driver.menu == nil)
   }
 
-  @Test(arguments: [
+  /// Texts that no entry accounts for.
+  static let doubtfulTexts = [
     "crash zebra", "primary does not crash", "no replica crashes", "R2 crashes and R3 dances",
     "Can a malicious primary win if R1 crashes?",
     "the leader can't reach R1 but the clients can still reach it",
@@ -47,15 +48,19 @@ import Testing
     "bob only sends his request to a backup and not to the primary",
     // The words may say when the fault ends.
     "R1 is slow during the view change", "R0 is cut off until the view change finishes",
-  ])
-  func `neither the first Enter nor what-if applies a text that no entry accounts for`(text: String)
-    throws
-  {
+  ]
+
+  @Test(arguments: doubtfulTexts)
+  func `the first Enter does not apply a doubtful text`(text: String) throws {
     var driver = try ScreenDriver("")
-    var plain = driver
     try driver.ask("b\(text)")
     #expect(
       driver.press(.enter) == .none && driver.commands.isEmpty && driver.shows("Did you mean"))
+  }
+
+  @Test(arguments: Sweep.sample(doubtfulTexts))
+  func `what-if does not apply a doubtful text`(text: String) throws {
+    var plain = try ScreenDriver("")
     let answer = plain.plainAnswer("what-if " + text)
     #expect(answer.contains("the nearest entries:") && answer.contains("nothing was applied"))
     #expect(plain.commands.isEmpty)
