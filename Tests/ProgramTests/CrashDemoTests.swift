@@ -32,12 +32,10 @@ extension ProgramInTerminal {
         runningProgram.expectLogsMatchReplicas(try await runningProgram.waitUntilScreenMatches())
       }
       #expect(runningProgram.hasExecuted(3, at: 2, in: 1))
-      let stepsBack = min(Sweep.count(lastStep), lastStep)
-      for _ in 0..<stepsBack {
+      while runningProgram.model.history.step > 0 {
         try runningProgram.press(.left, "Left")
         runningProgram.expectLogsMatchReplicas(try await runningProgram.waitUntilScreenMatches())
       }
-      #expect(runningProgram.model.history.step == lastStep - stepsBack)
     }
   }
 }
