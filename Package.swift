@@ -41,11 +41,8 @@ let hotUnlessFast: [SwiftSetting] = hot + flags("-Onone", if: .when(traits: ["Fa
 let warm: [SwiftSetting] =
   common + flags("-Osize", "-disable-cmo") + flags("-Onone", if: .when(traits: ["FastBuild"]))
 
-/// For the What if menu's search, which `make run` needs to keep up with typing.
-///
-/// Optimising it takes longer than the tests gain by it.
-let warmUnlessTested: [SwiftSetting] =
-  common + flags("-Osize", "-disable-cmo") + flags("-Onone", if: .when(traits: ["TestBuild"]))
+/// For the What if menu's search, which runs after every character that is typed.
+let warmInAllBuilds: [SwiftSetting] = common + flags("-Osize", "-disable-cmo")
 
 /// For the prompt, screens and exports, which take longer to optimise than their tests gain by it.
 let coldInTests: [SwiftSetting] = warm + flags("-Onone", if: .when(traits: ["TestBuild"]))
@@ -132,7 +129,7 @@ let package = Package(
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
       ],
-      swiftSettings: warmUnlessTested),
+      swiftSettings: warmInAllBuilds),
     .target(name: "Cells", swiftSettings: hot),
     .target(
       name: "Screens",
