@@ -33,7 +33,7 @@ struct MenuIndex: Sendable {
 
   init(_ items: [MenuItem]) {
     entries = items.map { Entry(item: $0, own: OwnTexts(of: $0).words) }
-    let all = entries.flatMap { [$0.own, $0.item.searchWords] }.uniqued()
+    let all = Set(entries.flatMap { [$0.own, $0.item.searchWords] })
     words = Set(all.flatMap(\.words) + Terms.synonyms)
     terms = Set(all.flatMap(\.terms))
   }
