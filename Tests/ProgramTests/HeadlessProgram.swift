@@ -11,6 +11,13 @@ import Testing
 struct HeadlessProgram {
   static let size = Size(columns: 80, rows: 24)
 
+  /// All programs share one library, so that each demo is read and indexed only once.
+  private static let library: ScenarioLibrary = {
+    var library = ScenarioLibrary()
+    library.demos = findDemos(beside: nil)
+    return library
+  }()
+
   @CopyOnWrite private var storage: Storage
 
   private struct Storage: @unchecked Sendable { var loop: EventLoop }
@@ -27,7 +34,7 @@ struct HeadlessProgram {
     var loop = EventLoop(
       Model(history: run.history), on: run.scenario, journal: nil, maxSteps: History.defaultLimit)
     loop.firstConfiguration = configuration
-    loop.loadDemoList()
+    loop.model.scenarioLibrary = Self.library
     loop.model.preferences.showsAnimations = false
     _ = loop.model.update(.resize(Self.size))
     storage = Storage(loop: loop)
@@ -49,11 +56,17 @@ struct HeadlessProgram {
     return named[character] ?? .character(character)
   }
 
-  /// To save time, the What if menu searches only at the end of a run of ASCII letters and spaces.
+  /// Returns the key for each character, and whether a later key continues the same text.
+  ///
+  /// To save time, the What if menu searches only at the end of such a text.
+  static func keys(for characters: String) -> [(key: Key, textGoesOn: Bool)] {
+    zip(characters, characters.dropFirst() + "\n").map { character, next in
+      (key(for: character), character.isASCII && (next.isLetter || " -".contains(next)))
+    }
+  }
+
   mutating func type(_ keys: String) {
-    for (character, next) in zip(keys, keys.dropFirst() + "\n") {
-      let key = Self.key(for: character)
-      let textGoesOn = character.isASCII && (next.isLetter || next == " ")
+    for (key, textGoesOn) in Self.keys(for: keys) {
       if textGoesOn, let echo = model.echoing(.key(key)) {
         model = echo
       } else {

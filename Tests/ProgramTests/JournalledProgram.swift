@@ -41,9 +41,12 @@ final class JournalledProgram {
   }
 
   func type(_ keys: String) {
-    for key in keys {
-      let effect =
-        loop?.model.update(.key(HeadlessProgram.key(for: key))) ?? UpdateEffect.none
+    for (key, textGoesOn) in HeadlessProgram.keys(for: keys) {
+      if textGoesOn, let echo = loop?.model.echoing(.key(key)) {
+        loop?.model = echo
+        continue
+      }
+      let effect = loop?.model.update(.key(key)) ?? UpdateEffect.none
       loop?.perform(effect)
       loop?.writeJournal()
     }

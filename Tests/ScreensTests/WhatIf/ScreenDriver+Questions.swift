@@ -13,12 +13,12 @@ import Testing
 extension ScreenDriver {
   /// Types one key for each character, with a line feed for Enter and ␛ for Esc.
   ///
-  /// In the What if menu, a search after every letter would take most of a test's time, so only the
-  /// last of several ASCII letters and spaces is searched for. `type` searches after each.
+  /// In the What if menu, a search after every letter would take most of a test's time, so it
+  /// searches only before a key that is no letter, space or hyphen. `type` searches after each.
   mutating func ask(_ keys: String) throws {
     for (character, next) in zip(keys, keys.dropFirst() + "\n") {
       let key: Key = ["\n": .enter, "␛": .escape][character] ?? .character(character)
-      let textGoesOn = character.isASCII && (next.isLetter || next == " ")
+      let textGoesOn = character.isASCII && (next.isLetter || " -".contains(next))
       if textGoesOn, let echo = model.echoing(.key(key)) {
         model = echo
       } else {
