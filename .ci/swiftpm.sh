@@ -25,6 +25,8 @@ swiftpm() {
   set -- "$@" -c $configuration --scratch-path "$folder" -debug-info-format none $settings
   # Only .ci/run sets this, so that a new compiler's warnings break no user's build.
   if [ "${PBFTSCOPE_WARNINGS-}" = error ]; then set -- "$@" -Xswiftc -warnings-as-errors; fi
+  # On Linux, SwiftPM indexes the tests to find those of XCTest, and needs no index of the system's modules for that.
+  if "$has_tests"; then set -- "$@" -Xswiftc -index-ignore-system-modules; fi
   if "$has_tests" && lacks_xcode; then
     # These tools contain Swift Testing, but SwiftPM does not look for all of it (swift-package-manager#10375).
     developer=$command_line_tools/Library/Developer
