@@ -13,8 +13,8 @@ import Testing
 extension ScreenDriver {
   /// Types one key for each character, with a line feed for Enter and ␛ for Esc.
   ///
-  /// In the What if menu, a search after every letter would take most of a test's time, so it
-  /// searches only before a key that is no letter, space or hyphen. `type` searches after each.
+  /// In the What if menu, a search after every letter would take most of a test's time, so there is
+  /// none between an ASCII character and a letter, space or hyphen. `type` searches after each.
   mutating func ask(_ keys: String) throws {
     for (character, next) in zip(keys, keys.dropFirst() + "\n") {
       let key: Key = ["\n": .enter, "␛": .escape][character] ?? .character(character)
