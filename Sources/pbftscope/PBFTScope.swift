@@ -5,7 +5,7 @@ internal import Platform
 
 @main
 struct PBFTScope: ParsableCommand {
-  static let version: String = "0.9"
+  static let version: String = "0.10"
 
   /// The text of `--version`: the program's version and commit, and the versions of its file
   /// formats.

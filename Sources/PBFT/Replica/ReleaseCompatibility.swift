@@ -12,6 +12,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
   case sixth = "0.6"
   case seventh = "0.7"
   case eighth = "0.8"
+  case ninth = "0.9"
 
   /// Orders releases from the oldest to the newest.
   package static func < (lhs: Release, rhs: Release) -> Bool {
@@ -26,7 +27,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
     case .fourth: 3
     case .fifth: 4
     case .sixth, .seventh: 5
-    case .eighth: 6
+    case .eighth, .ninth: 6
     }
   }
 
@@ -49,6 +50,7 @@ package enum Release: String, Hashable, Comparable, Sendable, CaseIterable {
     case .sixth: "e3b8bcd9"
     case .seventh: "9f4c38ae"
     case .eighth: "04df91ab"
+    case .ninth: "9c0318d3"
     }
   }
 }

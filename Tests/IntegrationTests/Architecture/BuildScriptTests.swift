@@ -59,7 +59,7 @@ struct `The build scripts on other systems` {
   @Test func `a release is refused unless its tag is the program's version`() throws {
     let version = try #require(Program.run("--version").output.firstMatch(of: #/[\d.]+/#)).output
     let tag = (version.split(separator: ".") + ["0"]).prefix(3).joined(separator: ".")
-    let statuses = try [tag, "v" + tag, "0.8.0", "0.9", ""].map {
+    let statuses = try [tag, "v" + tag, "0.9.0", "0.10", ""].map {
       try Program.shell("sh .ci/check-tag '\($0)'").status
     }
     #expect(statuses == [0, 1, 1, 1, 1])

@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test(arguments: [
-    "07f9d94", "93a83adb", "3de9497f", "c716de72", "e3b8bcd9", "9f4c38ae", "04df91ab",
+    "07f9d94", "93a83adb", "3de9497f", "c716de72", "e3b8bcd9", "9f4c38ae", "04df91ab", "9c0318d3",
   ])
   func `the settings file accepts the action names that earlier releases used in key bindings`(
     release: String

@@ -67,12 +67,13 @@ import Testing
       settings.emulatedRelease = release
       return EarlierBehaviour.allCases.count(where: settings.emulates)
     }
-    #expect(counts == [36, 33, 26, 18, 2, 0, 0, 0])
+    #expect(counts == [36, 33, 26, 18, 2, 0, 0, 0, 0])
   }
 
   @Test(arguments: [
     ("0.1", "4009fe6"), ("0.2", "07f9d94"), ("0.3", "93a83adb"), ("0.4", "3de9497f"),
     ("0.5", "c716de72"), ("0.6", "e3b8bcd9"), ("0.7", "9f4c38ae"), ("0.8", "04df91ab"),
+    ("0.9", "9c0318d3"),
   ])
   func `the compatibility setting accepts either a version number or a Git commit`(
     version: String, commit: String
@@ -90,9 +91,9 @@ import Testing
   }
 
   @Test(arguments: [
-    ("compat=0.9", "0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8 or off"),
-    ("compat=0.10", "0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8 or off"),
-    ("protocol=vr compat=0.1", "0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8 or off"),
+    ("compat=0.10", "0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9 or off"),
+    ("compat=0.11", "0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9 or off"),
+    ("protocol=vr compat=0.1", "0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9 or off"),
   ])
   func `the compatibility setting rejects an unsupported release and lists the valid ones`(
     settings: String, expected: String
@@ -133,7 +134,7 @@ import Testing
   }
 
   @Test(arguments: [
-    "07f9d94", "93a83adb", "3de9497f", "c716de72", "e3b8bcd9", "9f4c38ae", "04df91ab",
+    "07f9d94", "93a83adb", "3de9497f", "c716de72", "e3b8bcd9", "9f4c38ae", "04df91ab", "9c0318d3",
   ])
   func `every rule name of earlier releases is still valid`(release: String) throws {
     let names = try RepositoryFiles.text(of: "Tests/Released/\(release)/rules.txt").split(

@@ -67,8 +67,9 @@ import Testing
     #expect(list.output.contains("parts play \(partCount) "), "\(list.output)")
   }
 
-  @Test func `the settings and the solved exercises of release 0.8 are read whole`() throws {
-    let folder = "Tests/Released/04df91ab"
+  @Test(arguments: ["04df91ab", "9c0318d3"])
+  func `the settings and the solved exercises are read whole`(release: String) throws {
+    let folder = "Tests/Released/\(release)"
     let settings = DisplayPreferences(
       parsing: try RepositoryFiles.text(of: "\(folder)/settings/config"))
     #expect(settings.parseErrors == [] && settings.playbackSpeed == .slow)
