@@ -56,6 +56,19 @@ struct `The build scripts on other systems` {
       ))
   }
 
+  @Test func `uninstalling honours DESTDIR`() throws {
+    let root = scratch.path
+    for prefix in ["usr", "stage\(root)/usr"] {
+      try scratch.createFiles([
+        "\(prefix)/bin/pbftscope": "", "\(prefix)/share/doc/pbftscope/installed": "bin/pbftscope\n",
+      ])
+    }
+    let result = try Program.shell("make uninstall PREFIX=\(root)/usr DESTDIR=\(root)/stage")
+    #expect(result.status == 0, "\(result.output)")
+    #expect((try? scratch.text(of: "usr/bin/pbftscope")) != nil)
+    #expect((try? scratch.text(of: "stage\(root)/usr/bin/pbftscope")) == nil)
+  }
+
   @Test func `a release is refused unless its tag is the program's version`() throws {
     let version = try #require(Program.run("--version").output.firstMatch(of: #/[\d.]+/#)).output
     let tag = (version.split(separator: ".") + ["0"]).prefix(3).joined(separator: ".")
