@@ -7,7 +7,7 @@ extension Recording {
   package var asciicast: String {
     let header: [(String, JSON)] = [
       ("version", .number(2)), ("width", .number(size.columns)), ("height", .number(size.rows)),
-      ("generator", .string(exportMarker)), ("title", .string(title)),
+      ("generator", .string(exportMarker)), ("title", .string(Self.printable(title))),
       ("env", .object([("TERM", .string("xterm-256color"))])),
     ]
     var lines: [String] = [JSON.object(header).text]
@@ -22,10 +22,18 @@ extension Recording {
         frame.changedRows.map { terminalOutput(of: $0.cells, row: $0.y) }.joined())
       // Write the chapter marker after the frame, so that a player that pauses at the marker has
       // already drawn that frame.
-      if let marker = frame.chapterTitle { appendEvent(frame.startTime, "m", marker) }
+      if let marker = frame.chapterTitle {
+        appendEvent(frame.startTime, "m", Self.printable(marker))
+      }
     }
     appendEvent(durationInMilliseconds, "o", "\u{1b}[0m\u{1b}[\(size.rows);1H\u{1b}[?25h")
     return lines.joined(separator: "\n") + "\n"
+  }
+
+  /// A player may print the title and the markers, so they get a `?` where a frame does.
+  private static func printable(_ text: String) -> String {
+    let scalars = text.onOneLine.unicodeScalars.map { $0.canDisruptLayout ? "?" : $0 }
+    return String(String.UnicodeScalarView(scalars))
   }
 
   /// The control sequences and text that paint one row.
