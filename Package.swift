@@ -121,7 +121,7 @@ let package = Package(
       name: "Teaching",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-        "FileFormats",
+        "Search", "FileFormats", "Questions",
       ],
       swiftSettings: cold),
     .target(
@@ -239,8 +239,8 @@ let package = Package(
     .testTarget(
       name: "ProgramTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Scenarios", "Teaching", "Questions", "Cells", "Screens",
-        "Terminal", "SeedSupport", "TmuxSupport", "pbftscope", argumentParser,
+        "PBFT", "Simulation", "Evidence", "Language", "Scenarios", "Teaching", "Questions", "Cells",
+        "Screens", "Terminal", "SeedSupport", "TmuxSupport", "pbftscope", argumentParser,
       ],
       swiftSettings: cold),
     .testTarget(

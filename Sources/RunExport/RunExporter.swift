@@ -107,16 +107,17 @@ package struct RunExporter: Sendable {
       : try TextSequenceDiagram(title: title, clusters: clusters, notes: notes).output(as: format)
   }
 
-  /// Collects the messages to export.
+  /// Collects the messages to export, also into the diagrams of whole requests among `subjects`.
   ///
   /// - Returns: The messages, grouped first by range of steps (`plan.parts`) and then by cluster.
   /// - Throws: `ExportError` if `--seq` or `--view` selects nothing.
-  func collectMessages(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError)
-    -> [[ClusterRecording]]
-  {
+  func collectMessages(
+    _ plan: ExportPlan, keepingContext: Bool, showing subjects: Set<MessageDiagram.Subject> = []
+  ) throws(ExportError) -> [[ClusterRecording]] {
     let recordingsByStepRange: [[ClusterRecording]] = try plan.parts.map {
       part throws(ExportError) in
-      try ClusterRecording.recordClusters(in: part, for: self, keepingContext: keepingContext)
+      try ClusterRecording.recordClusters(
+        in: part, for: self, keepingContext: keepingContext, showing: subjects)
     }
     if options.filtersMessages, recordingsByStepRange.joined().allSatisfy(\.diagrams.isEmpty) {
       throw ExportError(noMessagesIn: plan.steps, options)

@@ -1,5 +1,6 @@
 import Cells
 import PBFT
+import Scenarios
 import Simulation
 import Testing
 

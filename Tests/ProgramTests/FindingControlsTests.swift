@@ -1,6 +1,7 @@
 import Cells
 import Language
 import PBFT
+import Scenarios
 import Simulation
 import Testing
 

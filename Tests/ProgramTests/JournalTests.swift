@@ -125,7 +125,7 @@ extension ProgramInTerminal {
       try await terminal.waitForText("autosave is paused: /dev/null")
       try terminal.press("Right")
       try await terminal.eventually("all goes on without it", terminal.screen) {
-        $0.contains("step 3") && !$0.contains("autosave")
+        $0.contains("step 3") && !$0.contains("autosave is paused") && $0.contains("no autosave")
       }
       try terminal.press("q")
       try await terminal.waitForText("pbftscope: the latest steps were not autosaved: /dev/null")
@@ -239,7 +239,7 @@ extension MirroredTerminal {
     try terminal.runProgram(arguments)
     try await terminal.waitForText(message)
     var model = Model(history: model.history, lesson: model.lesson)
-    model.restore(self.model.savedScreen)
+    model.restore(self.model.shownScreen)
     var runningProgram = MirroredTerminal(terminal: terminal, model: model, size: size)
     try runningProgram.resize(columns: size.columns, rows: size.rows)
     try runningProgram.dismissNotice()

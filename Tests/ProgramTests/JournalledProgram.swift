@@ -1,9 +1,9 @@
-import Scenarios
 import ArgumentParser
 import Cells
 import Foundation
 import Language
 import PBFT
+import Scenarios
 import Simulation
 import Testing
 

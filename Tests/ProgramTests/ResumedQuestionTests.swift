@@ -16,7 +16,7 @@ import TmuxSupport
     let program = try JournalledProgram()
     program.type(":note \"earlier\"\n:open again\ncO:note \"mine\"\n")
     for _ in 0...StateFolder.maxJournals { program.type("bone-vote\nU") }
-    #expect(try program.stopAndResume().contains(#/note "mine"/#))
+    #expect(try program.stopAndResume().contains(#/noted "mine"/#))
     for _ in 0...StateFolder.maxJournals { program.type(":open one-vote\n ") }
     program.quit()
     #expect(try program.savedNotes() == ["earlier", "mine"])

@@ -243,7 +243,7 @@ extension ProgramInTerminal {
         atPath: runningProgram.terminal.stateHome)
       #expect(
         remainingFiles.sorted() == [
-          "mine.txt", "other.pbft", "page.pbft", "page.pbft.~1~", "pbftscope",
+          "mine.txt", "other.pbft", "page.pbft", "pbftscope",
         ])
     }
   }
@@ -281,7 +281,7 @@ extension Model {
     }
     try await runningProgram.terminal.waitForText(message)
     var model = Model(history: history, lesson: lesson)
-    model.restore(savedScreen)
+    model.restore(shownScreen)
     var reopenedProgram = MirroredTerminal(
       terminal: runningProgram.terminal, model: model, size: runningProgram.size)
     try reopenedProgram.resize(

@@ -66,7 +66,8 @@ import Testing
               && line.wholeMatch(of: #/  (private(\(set\))? )?var \w+: \w+\??( = .*)?/#) != nil
           }
     }.map { URL(fileURLWithPath: $0).deletingPathExtension().lastPathComponent }
-    #expect(Set(owners) == Set(Self.places.map(\.owner) + ["SearchFilter"]))
+    // The text that is typed during long work only waits for one of these places.
+    #expect(Set(owners) == Set(Self.places.map(\.owner) + ["SearchFilter", "Model+TypingAhead"]))
   }
 
   /// Each type in its first state, and a sample of its other states.

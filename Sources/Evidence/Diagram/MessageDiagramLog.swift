@@ -94,6 +94,11 @@ package struct MessageDiagramLog: Sendable {
 
   package init() {}
 
+  /// Returns the step at which a request was sent; nil if the log no longer has it.
+  package func sendStep(of request: RequestName) -> Int? {
+    requests.entries.last { $0.name == request }?.sendStep
+  }
+
   /// An empty log that keeps every message added with ``append(_:at:in:)``.
   static var emptyUnboundedLog: MessageDiagramLog {
     var log: MessageDiagramLog = MessageDiagramLog()

@@ -25,6 +25,8 @@ package indirect enum LessonLine: Hashable, Sendable {
   case highlight(HighlightTarget?)
   /// `slide` or `overlap`: a picture for the next stop, in place of the cluster.
   case picture(StopPicture)
+  /// `screen quorums R2 seq=2`: the screen of the next stop only, which is drawn as in free play.
+  case screen(ShownScreen)
   /// `speaker "…"`: a note that only the presenter sees.
   case presenterNote(String)
   /// `ask "…"`: pauses the lesson to ask the learner a question.
@@ -56,6 +58,8 @@ package indirect enum LessonLine: Hashable, Sendable {
   case hint(String)
   /// `solution crash R0`: one command of the task's shortest known solution.
   case solution(Command)
+  /// `solution omitted`: the task has a solution, which this copy leaves out.
+  case omittedSolution
   /// `outcome` runs to the outcome and stops there; `play-answer` also stops after each round.
   case outcome(playsRounds: Bool)
   case questionMarker(QuestionMarker)
@@ -145,12 +149,11 @@ extension LessonLine {
   package var belongsToPreviousLessonStop: Bool {
     switch self {
     case .choice, .answer, .answerExplanation, .conditionalText, .targetCondition, .goal,
-      .allowedCommands, .limit, .hint, .solution,
-      .presenterNote:
+      .allowedCommands, .limit, .hint, .solution, .omittedSolution, .presenterNote:
       true
-    case .show, .focus, .bigMode, .storedValues, .omit, .terminalText, .highlight, .picture, .ask,
-      .reveal,
-      .freePlay, .task, .outcome, .questionMarker:
+    case .show, .focus, .bigMode, .storedValues, .omit, .terminalText, .highlight, .picture,
+      .screen,
+      .ask, .reveal, .freePlay, .task, .outcome, .questionMarker:
       false
     }
   }
@@ -168,6 +171,7 @@ extension LessonLine {
       "terminal \(quoted(text))" + (plainText.map { " plain \(quoted($0))" } ?? "")
     case .highlight(let target): "point \(target?.text ?? "off")"
     case .picture(let picture): picture.text
+    case .screen(let screen): "screen " + screen.text
     case .presenterNote(let text): "speaker \(quoted(text))"
     case .ask(let text): "ask \(quoted(text))"
     case .choice(let choice): choice.line
@@ -189,6 +193,7 @@ extension LessonLine {
     case .questionMarker(let marker): marker.text
     case .hint(let text): "hint \(quoted(text))"
     case .solution(let command): "solution \(command.text)"
+    case .omittedSolution: "solution omitted"
     }
   }
 }

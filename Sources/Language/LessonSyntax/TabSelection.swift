@@ -1,5 +1,21 @@
-internal import PBFT
+package import PBFT
 package import Simulation
+
+/// The tab that a lesson shows, and what is selected in it.
+///
+/// A new case also needs an entry in `table`.
+package enum TabSelection: Hashable, Sendable {
+  /// The tabs that take no argument, as in `show network`.
+  case cluster, network, diagram, ladder, timeline, compare
+  /// The Quorums tab, optionally for one sequence number, as in `show quorums 2`.
+  case quorums(SequenceNumber?)
+  /// The tab for view changes, optionally for one view, as in `show view-change 1`.
+  case viewChange(View?)
+  /// The Message tab, optionally for one in-flight message, as in `show message PREPARE R2>R3`.
+  case message(MessageReference?)
+  /// The Rules tab, optionally with one rule selected, as in `show rules within-watermarks`.
+  case rules(Rule?)
+}
 
 extension TabSelection {
   package static let tabNames: [String] = table.keywords
@@ -24,6 +40,16 @@ extension TabSelection {
     CommandRecord("timeline", help: "the branches of the history") { .timeline },
     CommandRecord("compare", help: "several protocols side by side") { .compare },
   ])
+
+  /// The tab with this name, with nothing selected in it.
+  package init?(named name: String) {
+    guard var parser = try? Parser(name, in: Vocabulary()), let tab = try? parser.tabSelection()
+    else { return nil }
+    self = tab
+  }
+
+  /// The tab's stable name.
+  package var tabName: String { String(text.prefix { $0 != " " }) }
 
   /// The selection in scenario syntax, without the keyword `show`.
   package var text: String {

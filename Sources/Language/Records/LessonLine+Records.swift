@@ -80,6 +80,11 @@ extension Scenario.Statement {
       details: "With `of`, the picture has that many replicas, whatever the size of the cluster.",
       example: "overlap of 3 \"one quorum\" R0 R1 | \"another\" R0 R2 byzantine R0"
     ) { .lesson(.picture(.overlap(try $0.replicaSets()))) },
+    Record(
+      syntax: "screen TAB REPLICA [DETAIL...]",
+      help: "show a tab with its selection, as in free play, at the next stop only",
+      details: "The export of a note writes this line.", example: "screen quorums R2 seq=1"
+    ) { .lesson(.screen(try $0.screenOfStop())) },
   ]
 
   private static let stopRecords: [Record] = [
@@ -139,9 +144,10 @@ extension Scenario.Statement {
       .lesson(.hint($0))
     },
     Record(
-      syntax: "solution COMMAND", help: "give one command of a solution",
+      syntax: "solution COMMAND;solution omitted", help: "give one command of a solution",
+      details: "A handout has `solution omitted`, so that `check` does not ask for a solution.",
       example: "solution crash R3"
-    ) { .lesson(.solution(try $0.command())) },
+    ) { .lesson($0.consume("omitted") ? .omittedSolution : .solution(try $0.command())) },
   ]
 
   private static let taskRecord: Record = Record(

@@ -52,7 +52,8 @@ extension TimeCommand {
       example: "name first-try", as: TimeCommand.name),
     Record(
       "note", .text, help: "attach a note to the current step",
-      details: "A second note replaces the first, with a warning.",
+      details:
+        "At the prompt, it belongs to the screen, and replaces only a note on the same screen.",
       example: "note \"Look here.\"", as: TimeCommand.note),
     Record(
       "forget", Operand("BRANCH") { try $0.branchName() },

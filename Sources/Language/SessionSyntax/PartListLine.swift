@@ -27,6 +27,9 @@ package enum PartListLine: Hashable, Sendable {
   case follows(Int)
   /// A comment on the entry's `part` line.
   case comment(String)
+  /// From format 7 on, the entry keeps its earlier statements and notes, apart from `count`
+  /// statements from the index `first`. The `line` and `note` lines that follow stand in their place.
+  case replaces(first: Int, count: Int)
   /// A line of the entry's scenario.
   case line(String)
   /// The note from which one of the entry's statements was made.
@@ -39,8 +42,8 @@ package enum PartListLine: Hashable, Sendable {
   case lecture(path: String, heading: String)
   /// The entry that this session shows, and whether Space goes on to the next.
   case shown(Int, continues: Bool)
-  /// A note that was written in this session.
-  case wrote(NoteIdentity)
+  /// A note that was written in this session; formats before 7 do not have its screen.
+  case wrote(NoteIdentity, on: ShownScreen?)
   /// The place in the lecture that a digression returns to.
   case bookmark(Int, stopsReached: Int, round: Int)
 
@@ -66,6 +69,7 @@ package enum PartListLine: Hashable, Sendable {
     case .exported(let path): "exported \(quoted(path))"
     case .follows(let id): "follows \(id)"
     case .comment(let text): "comment \(quoted(text))"
+    case .replaces(let first, let count): "replaces \(first) \(count)"
     case .line(let text): "line \(quoted(text))"
     case .note(let note, let index): "note \(note.id) \(note.position) \(index)"
     case .unassignedNote(let note, let text):
@@ -75,7 +79,8 @@ package enum PartListLine: Hashable, Sendable {
         + ids.map { " \($0)" }.joined()
     case .lecture(let path, let heading): "lecture \(quoted(path)) \(quoted(heading))"
     case .shown(let id, let continues): "shown \(id)" + (continues ? " continues" : "")
-    case .wrote(let note): "wrote \(note.id) \(note.position)"
+    case .wrote(let note, let screen):
+      "wrote \(note.id) \(note.position)" + (screen.map { " " + $0.text } ?? "")
     case .bookmark(let id, let stops, let round): "bookmark \(id) \(stops) \(round)"
     }
   }
@@ -88,7 +93,7 @@ extension Parser {
     if consume("lecture") { return .lecture(path: try listText(), heading: try listText()) }
     if consume("unassigned") { return .unassignedNote(try noteIdentity(), try listText()) }
     if consume("shown") { return .shown(try listNumber(), continues: consume("continues")) }
-    if consume("wrote") { return .wrote(try noteIdentity()) }
+    if consume("wrote") { return .wrote(try noteIdentity(), on: isAtEnd ? nil : try shownScreen()) }
     if consume("bookmark") {
       return .bookmark(try listNumber(), stopsReached: try listNumber(), round: try listNumber())
     }
@@ -102,6 +107,7 @@ extension Parser {
 
   private mutating func lineOfEntry() throws(LanguageError) -> PartListLine? {
     if consume("line") { return .line(try listText()) }
+    if consume("replaces") { return .replaces(first: try listNumber(), count: try listNumber()) }
     if consume("built-in") { return .builtIn(try listText()) }
     if consume("file") { return .file(try listText()) }
     if consume("verdict") { return .verdict(try listText()) }

@@ -3,7 +3,7 @@ internal import Simulation
 
 /// The keywords that are valid only in a saved session, after the file's `session` line.
 private let sessionOnlyKeywords = [
-  "state", "reached", "check", "checksum", "skipped", "asked", "noted",
+  "state", "reached", "check", "checksum", "skipped", "asked", "noted", "saved",
 ]
 
 /// The maximum length of the program version in a `session` line, in bytes of UTF-8.
@@ -88,12 +88,11 @@ extension Parser {
       return .header(header)
     }
     if consume("asked") { return .question(try askedQuestion()) }
-    if consume("screen") { return .screen(try savedScreen()) }
-    if consume("noted") {
-      let selected: ReplicaID = try replica()
-      let asked: Int? = consume("outcome") ? try stepNumber() : nil
-      return .screenOfNote(
-        Note.Screen(tab: try tabSelection(), replica: selected, askedStep: asked))
+    if consume("screen") { return .screen(try shownScreen()) }
+    if consume("noted") { return try notedEntry() }
+    if consume("saved") {
+      let path: String = try text("a path in quotation marks", maxBytes: TextLimits.maxLineLength)
+      return .saved(Session.SavedFile(path: path, hash: try stateHash()))
     }
     if consume("list") { return .partList(try partListLine()) }
     if consume("reached") { return .reachedLessonStop(try stepNumber("a stop number, such as 3")) }
@@ -107,6 +106,16 @@ extension Parser {
       }
     }
     return .command(try command(suggesting: TimeCommand.table.keywords + sessionOnlyKeywords))
+  }
+
+  /// Parses the arguments of a `noted` line, which has no text in format 6.
+  private mutating func notedEntry() throws(LanguageError) -> Session.Entry {
+    if next?.kind == .quoted {
+      return .note(try text("a note", maxBytes: Note.maxTextLength), on: try shownScreen())
+    }
+    let selected: ReplicaID = try replica()
+    let askedStep: Int? = consume("outcome") ? try stepNumber() : nil
+    return .screenOfNote(try tabSelection(), selected, askedStep: askedStep)
   }
 
   /// Parses the arguments of a line such as `check 5 ~a41f09c21b7733d0 k3Jd9`.

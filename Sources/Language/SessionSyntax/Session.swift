@@ -10,7 +10,7 @@ package struct Session: Hashable, Sendable {
   /// The version of the session format that this program writes.
   ///
   /// Files in earlier versions can still be read.
-  package static let currentFormatVersion: Int = 6
+  package static let currentFormatVersion: Int = 7
 
   /// The line that starts a session and records its versions and protocol, such as `session 2 "0.1"
   /// engine 2 vr`.
@@ -40,6 +40,18 @@ package struct Session: Hashable, Sendable {
     }
   }
 
+  /// A file to which a session was saved.
+  package struct SavedFile: Hashable, Sendable {
+    package var path: String
+    /// The hash of the text that was written, which tells whether the file has changed since.
+    package let hash: StateHash
+
+    package init(path: String, hash: StateHash) {
+      self.path = path
+      self.hash = hash
+    }
+  }
+
   /// The parsed content of one line of a session.
   package enum Entry: Hashable, Sendable {
     case command(Command)
@@ -55,9 +67,16 @@ package struct Session: Hashable, Sendable {
     /// `asked 1 2 R0 "crash R0"`: a question on the current branch, from format 3 on.
     case question(AskedQuestion)
     /// The tab, the selection and any answer in progress, from format 4 on.
-    case screen(SavedScreen)
-    /// `noted R1 quorums 2`: the screen of the current step's note, from format 6 on.
-    case screenOfNote(Note.Screen)
+    case screen(ShownScreen)
+    /// `noted "Look" quorums R1`: the note on one screen of the current step, from format 7 on.
+    ///
+    /// An empty text removes it.
+    case note(String, on: ShownScreen)
+    /// `noted R1 quorums 2`: in format 6, the screen of the current step's only note.
+    case screenOfNote(TabSelection, ReplicaID, askedStep: Int?)
+    /// `saved "session.pbft" ~a41f09c21b7733d0`: in a journal from format 7 on, the file that the
+    /// session was last saved to.
+    case saved(SavedFile)
     /// A change to the list of lessons and questions, in a journal from format 4 on.
     case partList(PartListLine)
     /// `state 57 ~a41f09c21b7733d0`: the hash of the simulation's internal state at step 57, used
@@ -112,6 +131,12 @@ package struct Session: Hashable, Sendable {
     return header
   }
 
+  /// The file that the session was last saved to, if this is its journal.
+  package var savedFile: SavedFile? {
+    for case .saved(let file) in lines.reversed().lazy.map(\.entry) { return file }
+    return nil
+  }
+
   /// The session as lines of a file.
   package var textLines: [String] { [header.text] + lines.map(\.entry.text) }
 }
@@ -125,10 +150,11 @@ extension Session.Entry {
     case .skipped(let command): "skipped \(command.text)"
     case .reachedLessonStop(let lessonStopNumber): "reached \(lessonStopNumber)"
     case .question(let question): question.text
-    case .screen(let screen): screen.text
-    case .screenOfNote(let screen):
-      "noted \(screen.replica) " + (screen.askedStep.map { "outcome \($0) " } ?? "")
-        + screen.tab.text
+    case .screen(let screen): "screen " + screen.text
+    case .note(let text, let screen): "noted \(quoted(text)) \(screen.text)"
+    case .screenOfNote(let tab, let replica, let askedStep):
+      "noted \(replica) " + (askedStep.map { "outcome \($0) " } ?? "") + tab.text
+    case .saved(let file): "saved \(quoted(file.path)) \(file.hash)"
     case .partList(let line): "list " + line.text
     case .stateHash(let step, let hash): "state \(step) \(hash)"
     case .eventHash(let replayChecksum):

@@ -33,6 +33,7 @@ extension RunExporter {
     }
     let lessonStops: [LessonStopSummary] = lessonStopSummaries
     let frames: [Frame] = try frames(of: plan, includingStops: !lessonStops.isEmpty)
+      .flatMap(\.oneForEachScreen)
     let schedule: [(frame: Frame, milliseconds: Int)] = Self.schedule(frames, lessonStops)
     let limit: Int = isAnimation ? Self.maxAnimationFrames : Self.maxAsciicastFrames
     guard schedule.count <= limit else {
@@ -53,7 +54,8 @@ extension RunExporter {
         frame.note,
       ].compactMap { $0 }
       recording.append(
-        screenModel.screenshot(at: frame.moment, stopIndex: frame.lessonStopIndex, size: size),
+        screenModel.screenshot(
+          at: frame.moment, stopIndex: frame.lessonStopIndex, note: frame.notes.first, size: size),
         milliseconds: milliseconds,
         chapterTitle: chapterTitleParts.isEmpty
           ? nil : chapterTitleParts.joined(separator: " Note: "))
@@ -131,5 +133,21 @@ extension RunExporter {
   private static func chapterTitle(for stop: LessonStopSummary, number: Int) -> String {
     let lines: [String] = (stop.revealsAnswer ? "The answer" : stop.text).lines(ofAtMost: 60)
     return "Stop \(number)" + (lines.first.map { ": \($0)" } ?? "") + (lines.count > 1 ? " …" : "")
+  }
+}
+
+extension Frame {
+  /// The frame itself, followed by one for each note that has a screen of its own.
+  fileprivate var oneForEachScreen: [Frame] {
+    func hasOwnScreen(_ note: Note) -> Bool { !(note.screen?.isScripted ?? true) }
+    func frame(with notes: [Note], atStop stop: Int?) -> Frame {
+      Frame(
+        stepRangeIndex: stepRangeIndex, moment: moment, lessonStopIndex: stop, notes: notes,
+        isLast: isLast, isInAnswer: isInAnswer)
+    }
+    let own: [Frame] = notes.filter(hasOwnScreen).map { frame(with: [$0], atStop: nil) }
+    let first: Frame = frame(with: notes.filter { !hasOwnScreen($0) }, atStop: lessonStopIndex)
+    let addsNothing: Bool = !own.isEmpty && lessonStopIndex == nil && first.notes.isEmpty
+    return addsNothing ? own : [first] + own
   }
 }

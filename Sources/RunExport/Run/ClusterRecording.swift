@@ -21,13 +21,14 @@ struct ClusterRecording {
   let options: ExportOptions
   /// The selected diagrams, in the order in which they begin.
   private(set) var diagrams: [RecordedDiagram]
-  /// The diagrams of the eventful requests, which a web page shows in the answer to a question.
+  /// The diagrams of the eventful requests, which a web page shows in an answer or for a note.
   private(set) var wholeDiagrams: [RecordedDiagram] = []
   /// The most columns that the diagram of a whole request has, with a wait counted as a third of one.
   private static let maxColumnCount: Int = 16
   /// The indices of the diagrams that overlap each block of `stepsPerBlock` steps.
   private var diagramIndicesByBlock: [Int: [Int]] = [:]
   private var diagramIndicesBySequence: [SequenceNumber: [Int]] = [:]
+  private var diagramIndicesBySubject: [MessageDiagram.Subject: Int] = [:]
   private static let stepsPerBlock: Int = 64
   /// A placeholder diagram without arrows, shown when there are no messages.
   let emptyDiagram: RecordedDiagram
@@ -37,7 +38,8 @@ struct ClusterRecording {
   /// There are several clusters when protocols are compared. If `keepingContext` is true, the
   /// diagrams may also show messages from before the range.
   static func recordClusters(
-    in part: ExportPlan.Part, for exporter: RunExporter, keepingContext: Bool
+    in part: ExportPlan.Part, for exporter: RunExporter, keepingContext: Bool,
+    showing subjects: Set<MessageDiagram.Subject>
   ) throws(ExportError) -> [ClusterRecording] {
     var model: Model = exporter.model
     let firstScannedStep: Int = max(part.steps.lowerBound - lookBackStepCount, 0)
@@ -57,10 +59,11 @@ struct ClusterRecording {
         $0, steps: part.steps, $1.0.world, $1.1, exporter.options, keepingContext)
       if let request = exporter.options.request {
         recording.diagrams = [recording.wholeDiagram(of: request)].compactMap(\.self)
-      } else if part.lessonStops.contains(where: { exporter.answerStop($0.index) != nil }) {
-        recording.wholeDiagrams = recording.source.log.requestNames.compactMap(
-          recording.wholeDiagram
-        ).filter {
+      } else {
+        let hasAnswer: Bool = part.lessonStops.contains { exporter.answerStop($0.index) != nil }
+        recording.wholeDiagrams = recording.source.log.requestNames.filter {
+          hasAnswer || subjects.contains(.wholeRequest($0.client, $0.timestamp))
+        }.compactMap(recording.wholeDiagram).filter {
           if case .wholeRequest = $0.diagram.depictedPart { true } else { false }
         }
       }
@@ -78,13 +81,14 @@ struct ClusterRecording {
 
   /// Returns the index, counted after `diagrams`, of the followed request's diagram if that is eventful.
   func wholeDiagramIndex(for summary: ClusterSummary) -> Int? {
-    guard !diagrams.isEmpty,
-      let name = summary.followedRequest
-    else { return nil }
-    return wholeDiagrams.firstIndex {
-      $0.diagram.depictedPart == .wholeRequest(name.client, name.timestamp)
-    }
-    .map { diagrams.count + $0 }
+    summary.followedRequest.flatMap { index(of: .wholeRequest($0.client, $0.timestamp)) }
+  }
+
+  /// Returns the index of a diagram, where `wholeDiagrams` are counted after `diagrams`.
+  func index(of subject: MessageDiagram.Subject) -> Int? {
+    guard !diagrams.isEmpty else { return nil }
+    return diagramIndicesBySubject[subject]
+      ?? wholeDiagrams.firstIndex { $0.diagram.depictedPart == subject }.map { diagrams.count + $0 }
   }
 
   private init(
@@ -125,6 +129,7 @@ struct ClusterRecording {
     placeholderDiagram.lastShownStep = steps.upperBound
     emptyDiagram = placeholderDiagram
     for (index, diagram) in diagrams.enumerated() {
+      diagramIndicesBySubject[diagram.diagram.depictedPart] = index
       if case .sequence(let n, _) = diagram.diagram.depictedPart {
         diagramIndicesBySequence[n, default: []].append(index)
       }

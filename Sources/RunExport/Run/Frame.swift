@@ -12,11 +12,14 @@ struct Frame {
   ///
   /// If the lesson stops several times at one step, each stop has its own frame.
   let lessonStopIndex: Int?
-  let note: String?
+  /// The notes of the step that are not on another frame's stop.
+  let notes: [Note]
   /// Whether this is the last step of its range.
   let isLast: Bool
   /// Whether the frame is, or leads to, a stop in the answer to a question.
   let isInAnswer: Bool
+
+  var note: String? { notes.isEmpty ? nil : notes.map(\.text).joined(separator: " ") }
 }
 
 extension RunExporter {
@@ -64,13 +67,14 @@ extension RunExporter {
         try report(pass, step: step, of: last)
         let moment: Moment = Moment(branch: part.branch, step: step)
         model.seek(moment)
-        let note: String? = model.history.note(at: step)
+        if pass == .drawing { model.updateMessageLog() }
+        let notes: [Note] = model.history.notes(at: step)
         var lessonStopIndices: [Int?] =
           includingStops ? stopsByStep[step, default: []].map(\.index) : []
         // The first and last steps of the exported range always get a frame, as does any step
         // between them that has a note.
         if lessonStopIndices.isEmpty,
-          step == first || step == last || note != nil
+          step == first || step == last || !notes.isEmpty
             || showsCurrentStep(model.history, selectedSteps)
         {
           lessonStopIndices = [nil]
@@ -87,7 +91,8 @@ extension RunExporter {
           body(
             Frame(
               stepRangeIndex: partIndex, moment: moment, lessonStopIndex: lessonStopIndex,
-              note: note, isLast: step == last, isInAnswer: answerStop != nil), model)
+              notes: notes.filter { $0.belongs(toStop: lessonStopIndex, of: lessonStopIndices) },
+              isLast: step == last, isInAnswer: answerStop != nil), model)
         }
       }
     }
@@ -105,5 +110,13 @@ extension RunExporter {
     let isDelivery: Bool = history.recentEvents.last?.first?.kind.messageWithID != nil
     if isDelivery, selectedSteps?.contains(history.step) == false { return false }
     return options.includesBackgroundTraffic || !history.isCurrentStepHousekeeping
+  }
+}
+
+extension Note {
+  /// A note that was written at one of a step's stops is shown only there.
+  fileprivate func belongs(toStop stop: Int?, of stops: [Int?]) -> Bool {
+    guard let number = screen?.details[.stop], stops.contains(number - 1) else { return true }
+    return number - 1 == stop
   }
 }

@@ -5,11 +5,11 @@ internal import Simulation
 
 /// Exports all parts of a lecture as one web page.
 package struct LectureExporter: Sendable {
-  private let lecture: Lecture
+  private let list: PartList
   private let options: ExportOptions
 
-  package init(_ lecture: Lecture, options: ExportOptions) {
-    self.lecture = lecture
+  package init(_ list: PartList, options: ExportOptions) {
+    self.list = list
     self.options = options
   }
 
@@ -28,9 +28,13 @@ package struct LectureExporter: Sendable {
   {
     var data: PageData = PageData()
     var omissions: [String] = []
-    for (index, part) in lecture.parts.enumerated() {
+    let lecture: Lecture = list.lecture
+    for (index, (entry, part)) in zip(list.entries, lecture.parts).enumerated() {
       let progress: String = "exporting: part \(index + 1) of \(lecture.parts.count)"
       do throws(ExportError) {
+        do throws(LectureError) { try entry.requireSameOutcome() } catch {
+          throw ExportError(error.description)
+        }
         try add(part, to: &data) { shouldContinue(progress) }
       } catch {
         guard shouldContinue(progress) else { throw error }

@@ -82,15 +82,18 @@ struct PageData {
       .object([("branch", .string(branch)), ("clusters", .array(encodedClusters))]))
   }
 
-  mutating func add(_ frame: Frame, of model: Model, _ clusters: [ClusterRecording]) {
+  mutating func add(
+    _ frame: Frame, of model: Model, showing screen: ScreenSummary?, _ clusters: [ClusterRecording]
+  ) {
     let step: Int = frame.moment.step
-    let stepSummary: StepSummary = StepSummary(model, isLast: frame.isLast)
+    let stepSummary: StepSummary = screen?.step ?? StepSummary(model, isLast: frame.isLast)
     let clusterStates: [JSON] = zip(stepSummary.clusters, clusters).map { summary, cluster in
       let pointed: (index: Int, messageIDs: [Int])? = cluster.pointedDiagram(
         summary.highlights, at: step)
+      let ofScreen: Int? = screen.flatMap { cluster.index(of: $0.diagram) }
       return .array([
         .number(
-          pointed?.index
+          ofScreen ?? pointed?.index
             ?? (frame.isInAnswer ? cluster.wholeDiagramIndex(for: summary) : nil)
             ?? cluster.shownDiagramIndex(at: step, for: summary) ?? 0),
         internLine(summary.heading),

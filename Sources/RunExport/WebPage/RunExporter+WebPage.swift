@@ -34,7 +34,9 @@ extension RunExporter {
           frames, limit: Self.maxWebPageFrames)
       }
     }
-    let recordingsByPart: [[ClusterRecording]] = try collectMessages(plan, keepingContext: true)
+    let screens: [Int: ScreenSummary] = try screenSummaries(of: plan)
+    let recordingsByPart: [[ClusterRecording]] = try collectMessages(
+      plan, keepingContext: true, showing: Set(screens.values.map(\.diagram)))
     // Omit the lesson stops that fall outside the exported range of steps.
     let exported: Set<Int> = Set(plan.parts.flatMap(\.lessonStops).map(\.index))
     let stops: [JSON] = lessonStops.indices.map {
@@ -55,15 +57,34 @@ extension RunExporter {
     try visitFrames(
       of: plan, recordingsByPart, includingStops: hasStops, pass: .drawing
     ) { frame, model in
-      data.add(frame, of: model, recordingsByPart[frame.stepRangeIndex])
-      if let lessonStopIndex = frame.lessonStopIndex,
-        let summary = frame.isInAnswer
-          ? answerStop(lessonStopIndex)?.panel
-          : tabModel.tabSummary(at: frame.moment, stopIndex: lessonStopIndex)
-      {
-        data.add(summary, atStop: lessonStopIndex)
+      let screen: ScreenSummary? = frame.lessonStopIndex.flatMap { screens[$0] }
+      data.add(frame, of: model, showing: screen, recordingsByPart[frame.stepRangeIndex])
+      guard let stop = frame.lessonStopIndex else { return }
+      let panel: TabSummary? =
+        if let screen {
+          screen.panel
+        } else if frame.isInAnswer {
+          answerStop(stop)?.panel
+        } else {
+          tabModel.tabSummary(at: frame.moment, stopIndex: stop)
+        }
+      if let panel { data.add(panel, atStop: stop) }
+    }
+  }
+
+  /// Describes the stops that have a `screen` line, by their indices.
+  private func screenSummaries(of plan: ExportPlan) throws(ExportError) -> [Int: ScreenSummary] {
+    var model: Model = model
+    var summaries: [Int: ScreenSummary] = [:]
+    for part in plan.parts {
+      for stop in part.lessonStops where answerStop(stop.index) == nil {
+        try report(.reading, step: stop.step, of: part.steps.upperBound)
+        summaries[stop.index] = model.screenSummary(
+          at: Moment(branch: part.branch, step: stop.step), stopIndex: stop.index,
+          isLast: stop.step == part.steps.upperBound)
       }
     }
+    return summaries
   }
 
   private func summary(of plan: ExportPlan, _ data: PageData) -> String {

@@ -60,18 +60,14 @@ package struct LectureWriter: Sendable {
     let part: Lecture.Part = list.partToPlay(entry)
     let exact: String = reference(to: part) ?? Self.textInPlace(part)
     let outcome: ReachedOutcome? = try replay(exact)
-    guard let verdict = entry.verdict else { return Self.addingComments(of: part, to: exact) }
+    guard entry.verdict != nil else { return Self.addingComments(of: part, to: exact) }
     // A follow-up that also plays its question has the outcome of both, which the user has not seen.
-    let seen: ReachedOutcome? =
-      part == entry.part ? outcome : try replay(Self.textInPlace(entry.part))
-    guard let outcome, seen?.verdict == verdict else {
-      throw LectureError("its replay has another outcome")
-    }
+    try entry.requireVerdict(of: part == entry.part ? outcome : entry.part.scenario.lastOutcome())
     var withoutWaits: Lecture.Part = part
     withoutWaits.scenario = part.scenario.withoutShortWaits
     let shorter: String = Self.textInPlace(withoutWaits)
     let isEquivalent: Bool =
-      shorter == exact || (try? replay(shorter))?.caption() == outcome.caption()
+      shorter == exact || (try? replay(shorter))?.caption() == outcome?.caption()
     return Self.addingComments(of: part, to: isEquivalent ? shorter : exact)
   }
 
@@ -130,16 +126,34 @@ package struct LectureWriter: Sendable {
 
   /// Plays the text of one part, and returns its last outcome.
   private func replay(_ text: String) throws(LectureError) -> ReachedOutcome? {
-    var player: ScenarioPlayer = ScenarioPlayer(try read(text).parts[0].scenario)
+    try read(text).parts[0].scenario.lastOutcome()
+  }
+}
+
+extension PartList.Entry {
+  /// Throws if the part is a question whose replay has another outcome than the user saw.
+  ///
+  /// Every export leaves such a part out.
+  package func requireSameOutcome() throws(LectureError) {
+    if verdict != nil { try requireVerdict(of: part.scenario.lastOutcome()) }
+  }
+
+  fileprivate func requireVerdict(of outcome: ReachedOutcome?) throws(LectureError) {
+    guard outcome?.verdict == verdict else { throw LectureError("its replay has another outcome") }
+  }
+}
+
+extension Scenario {
+  /// Plays the scenario; throws if one of its lines fails.
+  fileprivate func lastOutcome() throws(LectureError) -> ReachedOutcome? {
+    var player: ScenarioPlayer = ScenarioPlayer(self)
     do throws(LanguageError) { try player.play() } catch { throw LectureError(error.message) }
     if let failed = player.outcomes.first(where: { !$0.passed }) {
       throw LectureError("`\(failed.text)`: \(failed.failure ?? "")")
     }
     return player.reachedOutcomes.max { $0.key < $1.key }?.value
   }
-}
 
-extension Scenario {
   fileprivate var disabledRules: [Rule] {
     var rules: [Rule] = configuration.settings.rulesDisabledByUser
     for case .rule(let rule, false) in commands { rules.append(rule) }

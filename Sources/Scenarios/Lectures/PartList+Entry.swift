@@ -1,4 +1,5 @@
 package import Language
+internal import PBFT
 package import Simulation
 
 extension PartList {
@@ -18,7 +19,16 @@ extension PartList {
     var authorship: PartListLine.Authorship = .unsaved
     /// The entry whose question this one continues.
     var followedID: Int?
-    private(set) var version: StateHash
+    /// The user's notes in the part, in the order of its lines.
+    package private(set) var notes: [NoteIdentity] = []
+    /// Whether the part is work in free play that has no `outcome` line.
+    package private(set) var isRecording: Bool = false
+    /// The part's version before `lineEdits`.
+    private(set) var baseVersion: StateHash
+    /// How often the part was edited as a whole, which empties `lineEdits`.
+    private(set) var rewriteCount: Int = 0
+    /// For each edit of only a few lines, how many lines before and after it have stayed.
+    private(set) var lineEdits: [KeptLines] = []
     /// The part's version before each edit, by which an older export of it is recognised.
     var earlierVersions: [StateHash] = []
     /// The files to which the part has been exported since it was last edited or moved.
@@ -28,8 +38,12 @@ extension PartList {
       self.id = id
       self.key = key
       self.part = part
-      version = part.version
+      baseVersion = part.version
+      summariseNotes()
     }
+
+    /// Hashing takes time, so it waits until an edit of a few lines is compared with a file.
+    var version: StateHash { lineEdits.isEmpty ? baseVersion : part.version }
 
     /// Returns a copy for another list, which has other IDs and another lecture.
     func copy(withID id: Int) -> Entry {
@@ -45,12 +59,54 @@ extension PartList {
     mutating func editScenario(_ edit: (inout Scenario) -> Void) {
       let before: StateHash = version
       edit(&part.scenario)
-      version = part.version
-      guard version != before else { return }
+      baseVersion = part.version
+      rewriteCount += 1
+      lineEdits = []
+      summariseNotes()
+      if baseVersion != before { markAsEdited(from: before) }
+    }
+
+    /// Changes a few lines, in a time that hardly depends on the length of the part.
+    ///
+    /// The version before the edit is remembered on request, or if a lecture's file has it.
+    mutating func apply(_ edit: LineEdit, remembersVersion: Bool) {
+      let isInFile: Bool = authorship != .unsaved || !exportPaths.isEmpty
+      markAsEdited(from: remembersVersion || isInFile ? version : nil)
+      let isAppended: Bool = part.scenario.lines[edit.range.lowerBound...].allSatisfy {
+        $0.note == nil
+      }
+      lineEdits.append(
+        KeptLines(
+          before: edit.range.lowerBound, after: part.scenario.lines.count - edit.range.upperBound))
+      edit.apply(to: &part.scenario)
+      notes =
+        isAppended ? notes + edit.lines.compactMap(\.note).uniqued() : part.scenario.noteIdentities
+      if edit.lines.contains(where: { $0.note == nil && $0.statement.isLessonStop }) {
+        isRecording = false
+      }
+    }
+
+    /// Gives a recording that has grown the title for its faults.
+    mutating func nameAfterFaults() { part.scenario.title = part.scenario.titleFromFaults }
+
+    private mutating func markAsEdited(from before: StateHash?) {
       authorship = .unsaved
       exportPaths = []
-      if !earlierVersions.contains(before) { earlierVersions.append(before) }
+      if let before, !earlierVersions.contains(before) { earlierVersions.append(before) }
     }
+
+    private mutating func summariseNotes() {
+      notes = part.scenario.noteIdentities
+      isRecording =
+        !notes.isEmpty && part.scenario.stopsAtNotes
+        && !part.scenario.lines.contains(where: \.statement.isAnswer)
+    }
+  }
+
+  /// The numbers of lines at the start and at the end of a part that an edit has not changed.
+  struct KeptLines: Hashable, Sendable {
+    let before: Int
+    let after: Int
   }
 }
 

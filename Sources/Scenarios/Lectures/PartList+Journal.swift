@@ -10,7 +10,9 @@ extension PartList {
     if allEntries != earlier.allEntries || openLecture != earlier.openLecture {
       let known: [Int: Entry] = Dictionary(
         uniqueKeysWithValues: earlier.entries.map { ($0.id, $0) })
-      lines += entries.filter { known[$0.id] != $0 }.flatMap(\.journalLines)
+      lines += entries.filter { known[$0.id] != $0 }.flatMap {
+        $0.journalLines(since: known[$0.id])
+      }
       if let openLecture {
         // The heading is read back as a scenario, which needs a `world` line.
         let heading: [String] =
@@ -29,7 +31,7 @@ extension PartList {
 }
 
 extension PartList.Entry {
-  fileprivate var journalLines: [PartListLine] {
+  fileprivate func journalLines(since earlier: PartList.Entry?) -> [PartListLine] {
     var lines: [PartListLine] = [
       .entry(id, key: key, title: part.title, isFromLecture: isFromLecture),
       .authorship(authorship),
@@ -40,18 +42,36 @@ extension PartList.Entry {
     if let followedID { lines.append(.follows(followedID)) }
     if let verdict { lines.append(.verdict(verdict)) }
     if case .file(let path) = part.source { lines.append(.file(path)) }
-    if case .builtIn(let name) = part.source {
-      lines.append(.builtIn(name))
-      let hasNoNotes: Bool = part.scenario.key == key
-      if hasNoNotes { return lines }
-    }
+    if case .builtIn(let name) = part.source { lines.append(.builtIn(name)) }
+    return lines + (earlier.flatMap(changedLines) ?? allLines)
+  }
+
+  private var allLines: [PartListLine] {
     let scenario: Scenario = part.scenario
+    if case .builtIn = part.source, scenario.key == key { return [] }
     let text: [String] =
       part.comments.inserted(intoHeading: scenario.headingLines, body: scenario.lines)
       + part.comments.closingLines
-    let notes: [PartListLine] = scenario.lines.enumerated().compactMap { index, line in
+    return text.map(PartListLine.line) + Self.noteLines(of: scenario.lines[...])
+  }
+
+  /// Returns nil unless only a few lines have been edited since the journal got the part's text.
+  private func changedLines(since earlier: PartList.Entry) -> [PartListLine]? {
+    let edits: ArraySlice<PartList.KeptLines> = lineEdits.dropFirst(earlier.lineEdits.count)
+    // A built-in lesson without notes is in the journal by its name alone.
+    guard earlier.baseVersion == baseVersion, earlier.rewriteCount == rewriteCount,
+      !earlier.notes.isEmpty,
+      let before = edits.map(\.before).min(), let after = edits.map(\.after).min()
+    else { return nil }
+    let changed: ArraySlice<Scenario.Line> = part.scenario.lines.dropFirst(before).dropLast(after)
+    let replacedCount: Int = earlier.part.scenario.lines.count - before - after
+    return [.replaces(first: before, count: replacedCount)]
+      + changed.map { .line($0.statement.text) } + Self.noteLines(of: changed)
+  }
+
+  private static func noteLines(of lines: ArraySlice<Scenario.Line>) -> [PartListLine] {
+    lines.enumerated().compactMap { index, line in
       line.note.map { .note($0, statementIndex: index) }
     }
-    return lines + text.map(PartListLine.line) + notes
   }
 }

@@ -1,72 +1,104 @@
 package import Language
 package import Simulation
 
-/// A note of the user's, with the identity under which the list knows it.
-package struct ListedNote: Hashable, Sendable {
-  package let identity: NoteIdentity
-  private let note: Note
-
-  package init(_ identity: NoteIdentity, _ note: Note) {
-    self.identity = identity
-    self.note = note
-  }
-
-  package var step: Int { note.step }
-  package var text: String { note.text }
-  var askedStep: Int? { note.screen?.askedStep }
-
-  /// The lines of a stop that shows the note on the screen on which it was written.
-  var stop: [Scenario.Statement] {
-    let focus: [Scenario.Statement] = note.screen.map { [.lesson(.focus($0.replica))] } ?? []
-    return [.lesson(.show(note.screen?.tab ?? .cluster))] + focus + [.lessonStop(text)]
-  }
-}
-
 /// Keeps each of the user's notes in a part.
+///
+/// These methods change only the lines around one note, so that a part can have thousands.
 extension PartList {
+  /// Whether the user has written a note or edited the list, and so knows of the parts.
+  package var hasUsersWords: Bool { isEdited || entries.contains { !$0.notes.isEmpty } }
+
   package mutating func newNoteIdentity(at position: StateHash) -> NoteIdentity {
     NoteIdentity(takeID(), at: position)
   }
 
-  /// Adds a note to the narration of a lesson, which returns to the list if it was deleted.
-  package mutating func assign(_ note: ListedNote, to id: Int, at place: Scenario.NotePlace) {
+  /// Adds a note to a lesson, which returns to the list if it was deleted.
+  ///
+  /// `place` refers to the stops of `played`, the lesson as this session plays it.
+  package mutating func assign(
+    _ note: ListedNote, to id: Int, at place: NotePlace, of played: Scenario,
+    among written: WrittenNotes
+  ) {
     guard let index = index(of: id) else { return }
+    let entry: Entry = allEntries[index]
     allEntries[index].isDeleted = false
-    allEntries[index].editScenario { $0.add(note, at: place) }
+    // The same words at the same step, under an identity of another session, come from reopening it.
+    let repeated: NoteIdentity? = entry.notes.first {
+      $0.position == note.identity.position && !written.contains($0)
+        && entry.part.scenario.text(of: $0) == note.text
+    }
+    guard let repeated else {
+      let edit: LineEdit = AnnotatedLesson(entry.part.scenario, played: played).adding(
+        note, at: place)
+      let continuesWork: Bool = entry.notes.last.map(written.contains) ?? false
+      return allEntries[index].apply(edit, remembersVersion: !continuesWork)
+    }
+    allEntries[index].editScenario { scenario in
+      for line in scenario.lines.indices where scenario.lines[line].note == repeated {
+        scenario.lines[line].note = note.identity
+      }
+    }
+  }
+
+  /// Puts a note's stop between those of two others, together with the steps to and from it.
+  package mutating func insert(
+    _ lines: [Scenario.Line], after previous: NoteIdentity?, before next: NoteIdentity?, in id: Int
+  ) {
+    guard let index = index(of: id) else { return }
+    let scenario: Scenario = allEntries[index].part.scenario
+    let start: Int = previous.flatMap(scenario.lineIndices)?.upperBound ?? 0
+    let end: Int = next.flatMap(scenario.lineIndices)?.lowerBound ?? scenario.lines.count
+    let hasFaults: Bool = lines.contains { $0.statement.isFaultOrRepair }
+    let hasGeneratedTitle: Bool = hasFaults && scenario.title == scenario.titleFromFaults
+    allEntries[index].apply(LineEdit(replacing: start..<end, with: lines), remembersVersion: false)
+    if hasGeneratedTitle { allEntries[index].nameAfterFaults() }
   }
 
   /// Returns the listed part with a note, or else a deleted recording that had no other note.
   package func holder(of note: NoteIdentity) -> Entry? {
-    entries.first { $0.part.scenario.noteIdentities.contains(note) }
-      ?? allEntries.first {
-        $0.part.scenario.isRecording && $0.part.scenario.noteIdentities == [note]
-      }
+    entries.first { $0.notes.contains(note) }
+      ?? allEntries.first { $0.isRecording && $0.notes == [note] }
   }
 
-  /// Changes a note, or removes it if `note` is nil; a recording goes and returns with its last note.
-  package mutating func replaceNote(_ identity: NoteIdentity, with note: Note?) {
-    guard let entry = holder(of: identity), let index = index(of: entry.id) else { return }
-    var scenario: Scenario = entry.part.scenario
-    let hasGeneratedTitle: Bool = scenario.title == scenario.titleFromFaults
-    scenario.replaceNote(identity, with: note)
-    if hasGeneratedTitle { scenario.title = scenario.titleFromFaults }
-    allEntries[index].isDeleted = scenario.lines.isEmpty
-    if !scenario.lines.isEmpty { allEntries[index].editScenario { $0 = scenario } }
+  /// Gives a note other words; a recording that went with the note returns.
+  package mutating func rewrite(_ note: NoteIdentity, as text: String) {
+    guard let entry = holder(of: note), let index = index(of: entry.id),
+      let edit = entry.part.scenario.rewriting(note, as: text)
+    else { return }
+    allEntries[index].isDeleted = false
+    allEntries[index].apply(edit, remembersVersion: true)
+  }
+
+  /// Takes a note out of its part; a recording goes with its last note.
+  package mutating func remove(_ note: NoteIdentity) {
+    guard let entry = holder(of: note), let index = index(of: entry.id),
+      let range = entry.part.scenario.lineIndices(of: note)
+    else { return }
+    if entry.isRecording, entry.notes == [note] { return allEntries[index].isDeleted = true }
+    allEntries[index].editScenario { scenario in
+      let hasGeneratedTitle: Bool = scenario.title == scenario.titleFromFaults
+      scenario.lines.removeSubrange(range)
+      // A recording ends at its last note.
+      while entry.isRecording, let line = scenario.lines.last, line.note == nil {
+        scenario.lines.removeLast()
+      }
+      if hasGeneratedTitle { scenario.title = scenario.titleFromFaults }
+    }
   }
 
   /// Removes each entry that is not in an earlier list, but has the same notes as one that is.
   ///
-  /// Returns the notes of those earlier entries.
-  package mutating func removeCopies(ofPartsIn earlier: PartList) -> [NoteIdentity] {
-    var keptNotes: [NoteIdentity] = []
-    let originals: [Scenario] = earlier.entries.map(\.part.scenario)
+  /// The notes of those earlier entries then stand for the session's.
+  package mutating func removeCopies(ofPartsIn earlier: PartList, with written: inout WrittenNotes)
+  {
     for entry in entries where earlier[id: entry.id] == nil {
-      if let original = originals.first(where: entry.part.scenario.hasSameNotes) {
-        allEntries.removeAll { $0.id == entry.id }
-        keptNotes += original.noteIdentities
-      }
+      let scenario: Scenario = entry.part.scenario
+      guard
+        let original = earlier.entries.first(where: { scenario.hasSameNotes(as: $0.part.scenario) })
+      else { continue }
+      allEntries.removeAll { $0.id == entry.id }
+      for (copy, note) in zip(entry.notes, original.notes) { written.replace(copy, with: note) }
     }
-    return keptNotes
   }
 
   /// Lists notes whose runs are gone, as a part that has only their words.

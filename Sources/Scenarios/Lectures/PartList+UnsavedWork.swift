@@ -17,15 +17,35 @@ extension PartList {
     if !isEdited { savedVersions.formUnion(saved.map(\.version)) }
   }
 
+  /// Notes that a saved session has the whole list.
+  package mutating func recordSaveOfList() {
+    savedVersions.formUnion(entries.map(\.version))
+    savedOrder = entries.map(\.id)
+  }
+
   /// What the user has neither saved nor exported, such as "2 parts"; nil if nothing.
+  ///
+  /// Questions count only once the user has written a note or edited the list.
   package var unsavedWork: String? {
-    let partCount: Int = entries.count {
-      $0.isOwnWork && $0.exportPaths.isEmpty && !savedVersions.contains($0.version)
-    }
+    guard hasUsersWords else { return nil }
+    let partCount: Int = unsavedEntries.count
     var items: [String] = []
     if partCount > 0 { items.append(pluralised(partCount, "part")) }
-    if hasUnexportedOrder { items.append("the order of the parts") }
+    if hasUnexportedOrder, savedOrder != entries.map(\.id) {
+      items.append("the order of the parts")
+    }
     return items.isEmpty ? nil : items.joinedAsList()
+  }
+
+  /// The titles of those parts, each followed by its notes.
+  package var unsavedWords: [String] {
+    unsavedEntries.flatMap { entry in
+      [entry.part.title] + entry.notes.compactMap(entry.part.scenario.text).map { "- " + $0 }
+    }
+  }
+
+  private var unsavedEntries: [Entry] {
+    entries.filter { $0.isOwnWork && $0.exportPaths.isEmpty && !savedVersions.contains($0.version) }
   }
 
   /// Returns whether the open lecture has edits that were never exported, and that later lists lack.
@@ -59,7 +79,6 @@ extension PartList {
 extension PartList.Entry {
   /// Whether the user has asked, annotated or renamed the part, and the open lecture's file lacks that.
   fileprivate var isOwnWork: Bool {
-    let hasNotes: Bool = part.scenario.lines.contains { $0.note != nil }
-    return authorship == .unsaved && (verdict != nil || hasNotes || !earlierVersions.isEmpty)
+    authorship == .unsaved && (verdict != nil || !notes.isEmpty || !earlierVersions.isEmpty)
   }
 }

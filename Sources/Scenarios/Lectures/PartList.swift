@@ -58,6 +58,8 @@ package struct PartList: Sendable {
   var undoStack: [Edit] = []
   /// The versions of parts that a saved session has; a journal does not record them.
   var savedVersions: Set<StateHash> = []
+  /// The IDs of the entries when the whole list was last saved with a session.
+  var savedOrder: [Int] = []
 
   package init() {}
 
@@ -150,6 +152,7 @@ package struct PartList: Sendable {
     let old: Lecture.Part = allEntries[index].part
     if old.title != old.scenario.titleFromFaults { scenario.title = old.title }
     allEntries[index].editScenario { $0 = scenario }
+    allEntries[index].isDeleted = false
     allEntries[index].key = key
     allEntries[index].verdict = hasNotes ? nil : verdict
     allEntries[index].followedID = followed?.id

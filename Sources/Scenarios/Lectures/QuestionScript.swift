@@ -26,35 +26,68 @@ package struct QuestionScript {
   ///
   /// The outcome was asked for at the first of `answerSteps`, and reached at the last.
   package func scenario(answeredIn answerSteps: ClosedRange<Int>, notes: [ListedNote]) -> Scenario {
-    let lastCommand: Int = history.stepOfLastCommand(upTo: answerSteps.upperBound) ?? 0
-    let askedStep: Int = max(
-      answerSteps.lowerBound, lastCommand, min(question.end, answerSteps.upperBound))
-    guard let lastNote = notes.last else { return narrated(script(upTo: askedStep, notes: [])) }
-    // A note on the outcome follows it, unless the run has to stop for another note on the way.
-    var script: RunScript
-    if let asked = lastNote.askedStep, question.end <= asked, asked <= lastNote.step,
-      notes.dropLast().allSatisfy({ $0.step <= asked })
-    {
-      script = self.script(upTo: asked, notes: notes.dropLast())
-      script.append(.lesson(.outcome(playsRounds: false)))
-      script.addStop(for: lastNote)
-    } else {
-      script = self.script(upTo: askedStep, notes: notes)
-      script.append(.lesson(.outcome(playsRounds: false)))
+    let askedStep: Int = askedStep(answeredIn: answerSteps)
+    var script: RunScript = RunScript(history)
+    if notes.contains(where: replacesOutcome) {
+      for note in notes { script.addStop(for: note) }
+      return titled(script)
     }
+    add(notes, to: &script, from: 0, upTo: nil, askedAt: askedStep)
+    guard let last = notes.last else { return narrated(script) }
+    addOutcome(after: last, to: &script)
     return titled(script)
   }
 
-  /// Returns the lines up to a step, or up to the last note if that is later.
-  private func script(upTo last: Int, notes: [ListedNote]) -> RunScript {
-    var script: RunScript = RunScript(history)
-    let markers: [Int: [Scenario.Statement]] = markers.filter { $0.key <= last }
-    for step in Set(markers.keys).union(notes.map(\.step) + [last]).sorted() {
+  /// Returns whether the part ends at its last note, because a note is on the outcome or beyond it.
+  package func replacesOutcome(_ note: ListedNote) -> Bool {
+    guard note.step >= question.end else { return false }
+    return note.screen?.details[.outcome] != nil
+      || (history.stepOfLastCommand(upTo: note.step) ?? 0) > question.end
+  }
+
+  /// Returns the lines from the state at one note to the stop of another, or else to the outcome, with a
+  /// stop for a note between them.
+  package func lines(
+    from start: World, stoppingAt note: ListedNote, before next: ListedNote?
+  )
+    -> [Scenario.Line]
+  {
+    var script: RunScript = RunScript(history, from: start)
+    add([note], to: &script, from: start.step, upTo: next?.step, askedAt: question.end)
+    if next == nil { addOutcome(after: note, to: &script) }
+    return script.lines
+  }
+
+  /// The outcome stays on the tab of the last note.
+  private func addOutcome(after note: ListedNote, to script: inout RunScript) {
+    if let screen = note.screen, let tab = TabSelection(named: screen.tab), tab != .cluster {
+      script.append(.lesson(.show(tab)))
+      script.append(.lesson(.focus(screen.replica)))
+    }
+    script.append(.lesson(.outcome(playsRounds: false)))
+  }
+
+  private func askedStep(answeredIn answerSteps: ClosedRange<Int>) -> Int {
+    let lastCommand: Int = history.stepOfLastCommand(upTo: answerSteps.upperBound) ?? 0
+    return max(answerSteps.lowerBound, lastCommand, min(question.end, answerSteps.upperBound))
+  }
+
+  /// Adds steps, the stops of notes and the question's markers, up to `last` or else `askedStep`.
+  ///
+  /// The markers of a step follow its notes, so those of `last` are left to the lines after it.
+  private func add(
+    _ notes: [ListedNote], to script: inout RunScript, from first: Int, upTo last: Int?,
+    askedAt askedStep: Int
+  ) {
+    let markers: [Int: [Scenario.Statement]] = markers.filter {
+      $0.key >= first && $0.key <= askedStep && $0.key < last ?? .max
+    }
+    let notesByStep: [Int: [ListedNote]] = Dictionary(grouping: notes, by: \.step)
+    for step in Set(markers.keys).union(notesByStep.keys).union([last ?? askedStep]).sorted() {
       script.addSteps(upTo: step)
-      for note in notes where note.step == step { script.addStop(for: note) }
+      for note in notesByStep[step, default: []] { script.addStop(for: note) }
       for marker in markers[step, default: []] { script.append(marker) }
     }
-    return script
   }
 
   private func faultsBeforeQuestion(in script: RunScript) -> [Command] {

@@ -14,26 +14,27 @@ package struct RunScript {
   /// The steps that one key has set up, as the last step by the step before the first.
   private var plannedSteps: [Int: Int] = [:]
 
-  /// Returns the scenario that stops at each of the notes, and ends at the last.
-  ///
-  /// If `earlier` is that scenario for all notes but the last, its steps are not replayed.
-  package static func scenario(
-    stoppingAt notes: [ListedNote], in history: History, extending earlier: Scenario?
-  ) -> Scenario {
-    let keptCount: Int =
-      earlier?.noteIdentities == notes.dropLast().map(\.identity) ? notes.count - 1 : 0
-    var script: RunScript = RunScript(history, from: notes.prefix(keptCount).last?.step ?? 0)
-    if let earlier, keptCount > 0 { script.lines = earlier.lines }
-    for note in notes.dropFirst(keptCount) {
-      script.addSteps(upTo: note.step)
-      script.addStop(for: note)
-    }
+  /// Returns the scenario that stops at one note, and ends there.
+  package static func scenario(stoppingAt note: ListedNote, in history: History) -> Scenario {
+    var script: RunScript = RunScript(history)
+    script.addStop(for: note)
     return script.scenario(titled: nil)
   }
 
-  init(_ history: History, from step: Int = 0) {
+  /// Returns the lines from the state at one note to the stop of another, with a stop for a note between them.
+  package static func lines(
+    from start: World, stoppingAt note: ListedNote, before next: ListedNote?,
+    in history: History
+  ) -> [Scenario.Line] {
+    var script: RunScript = RunScript(history, from: start)
+    script.addStop(for: note)
+    if let next { script.addSteps(upTo: next.step) }
+    return script.lines
+  }
+
+  init(_ history: History, from start: World? = nil) {
     self.history = history
-    world = history.world(at: step)
+    world = start ?? history.world(at: 0)
     world.useSignatureScheme(.ideal)
     for segment in history.path(of: history.branch) {
       for asked in history.branches[segment.branch].questions
@@ -56,8 +57,10 @@ package struct RunScript {
     lines.append(Scenario.Line(lines.count + 3, statement, note: note))
   }
 
+  /// Adds the steps up to a note, and its stop.
   mutating func addStop(for note: ListedNote) {
-    for statement in note.stop { append(statement, note: note.identity) }
+    addSteps(upTo: note.step)
+    for statement in note.stop(in: world) { append(statement, note: note.identity) }
   }
 
   mutating func addSteps(upTo last: Int) {

@@ -22,6 +22,8 @@ package struct Assignment: Hashable, Sendable {
   package var hints: [String] = []
   /// The commands of the shortest known solution.
   package var solution: [Command] = []
+  /// Whether this is a handout, from which the solution has been taken out.
+  package var omitsSolution: Bool = false
 
   package struct Remark: Hashable, Sendable {
     package let condition: Condition
@@ -164,6 +166,7 @@ extension Scenario {
       case .limit(.time(let time)): assignment.timeLimit = time
       case .hint(let text): assignment.hints.append(text)
       case .solution(let command): assignment.solution.append(command)
+      case .omittedSolution: assignment.omitsSolution = true
       default: break
       }
     }

@@ -38,8 +38,8 @@ package struct Attempt: Sendable {
   /// The last step of the history that has been evaluated.
   private var lastEvaluatedStep: Int
 
-  /// A breach of the assignment's restrictions: a forbidden command, too many commands, too many
-  /// faulty replicas or too many steps.
+  /// A breach of the assignment's restrictions: a forbidden command, too many commands or too many
+  /// faulty replicas.
   package struct RestrictionViolation: Hashable, Sendable {
     package let step: Int
     /// Nil if an event has exceeded the limit.
@@ -47,7 +47,7 @@ package struct Attempt: Sendable {
     package let text: String
   }
 
-  /// The maximum number of steps of a graded attempt; a longer run is treated as endless.
+  /// The most steps that are simulated to find a score; a longer run is treated as endless.
   package static let maxSteps: Int = 20_000
 
   /// The student's commands that count towards the command limit.
@@ -142,13 +142,8 @@ package struct Attempt: Sendable {
     {
       return record(breach, by: nil, at: world.step)
     }
-    if world.step > lastAllowedStep, !hasReachedGoals {
-      return record(.steps(limit: Self.maxSteps), by: nil, at: world.step)
-    }
     evaluateConditions(in: world)
   }
-
-  private var lastAllowedStep: Int { assignment.isGraded ? startStep + Self.maxSteps : .max }
 
   /// Whether a further command may only improve the score.
   ///
@@ -249,7 +244,8 @@ extension Attempt {
   /// Runs the simulation without further commands, until the goals are reached or time or steps run out.
   private mutating func runUntilScoreIsFinal(in history: inout History) {
     let deadline = history.world.now + assignment.timeLimit
-    while restrictionViolation == nil, !hasReachedGoals, history.step < lastAllowedStep,
+    let lastStep: Int = history.step + Self.maxSteps
+    while restrictionViolation == nil, !hasReachedGoals, history.step < lastStep,
       let due = history.world.nextEvent?.due, due <= deadline
     {
       guard (try? history.perform(.step)) != nil else { return }

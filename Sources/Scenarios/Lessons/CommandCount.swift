@@ -12,7 +12,6 @@ package struct CommandCount: Sendable {
     case forbidden(reason: String)
     case commands(count: Int, limit: Int)
     case faults(count: Int, limit: Int)
-    case steps(limit: Int)
 
     /// What has happened.
     package var text: String { text(isPrediction: false) }
@@ -28,7 +27,6 @@ package struct CommandCount: Sendable {
       case .faults(let count, let limit):
         let verb = isPrediction ? "would be" : agreeing("are", with: count)
         return "\(pluralised(count, "replica")) \(verb) faulty, but the limit is \(limit)"
-      case .steps(let limit): return "the run exceeds the limit of \(limit) steps"
       }
     }
   }

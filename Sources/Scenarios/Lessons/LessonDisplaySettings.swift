@@ -13,19 +13,31 @@ package struct LessonDisplaySettings: Hashable, Sendable {
   package private(set) var highlights: [HighlightTarget] = []
   /// The picture in place of the cluster, which is cleared with the highlights.
   package private(set) var picture: StopPicture?
+  /// The screen of a `screen` line, which also lasts for only one stop.
+  package private(set) var screen: ShownScreen?
   package private(set) var showsValues: Bool = false
   package private(set) var omittedParts: [OmittedPart] = []
 
   package init() {}
 
-  /// A stop that only selects a replica, as that of a note does, cannot say which parts matter.
-  package var showsWholeTab: Bool { selectedReplica != nil && highlights.isEmpty }
+  /// A stop that only has a screen, or only selects a replica, cannot say which parts matter.
+  package var showsWholeTab: Bool { screen != nil || selectedReplica != nil && highlights.isEmpty }
 
   /// The settings that remain in effect away from the lesson stop.
   package var withoutHighlights: LessonDisplaySettings {
     var settings: LessonDisplaySettings = self
     settings.highlights = []
     settings.picture = nil
+    settings.screen = nil
+    return settings
+  }
+
+  /// The settings with the tab and the replica of the stop's screen, if it has one.
+  fileprivate var withTabOfScreen: LessonDisplaySettings {
+    guard let screen else { return self }
+    var settings: LessonDisplaySettings = self
+    settings.tabSelection = TabSelection(named: screen.tab)
+    settings.selectedReplica = screen.replica
     return settings
   }
 
@@ -39,6 +51,7 @@ package struct LessonDisplaySettings: Hashable, Sendable {
     case .lesson(.highlight(let target?)): highlights.append(target)
     case .lesson(.highlight(nil)): highlights = []
     case .lesson(.picture(let picture)): self.picture = picture
+    case .lesson(.screen(let screen)): self.screen = screen
     default: break
     }
   }
@@ -58,9 +71,9 @@ extension Scenario {
     for line in lines {
       display.apply(line.statement)
       guard line.statement.isLessonStop else { continue }
-      settingsByStop.append(display)
+      settingsByStop.append(display.withTabOfScreen)
       display = display.withoutHighlights
     }
-    return settingsByStop + [display]
+    return settingsByStop + [display.withTabOfScreen]
   }
 }

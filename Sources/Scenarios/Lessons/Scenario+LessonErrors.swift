@@ -42,19 +42,20 @@ extension Scenario {
           if assignment(at: index)?.goals.isEmpty == true {
             addError(index, "this task has no goal", "a `goal` line after it")
           }
-        case .picture where isPictureHidden(at: index):
+        case .picture where isPictureHidden(at: index), .screen where isPictureHidden(at: index):
           addError(index, "this picture is never shown", "a `stop` line after it")
         case .conditionalText where isDetailOfAnswer(at: index): break
         case .questionMarker where !lines[index...].contains(where: \.statement.isAnswer):
           addError(index, "this question is never answered", "`outcome` or `play-answer` after it")
-        case .conditionalText, .targetCondition, .goal, .allowedCommands, .limit, .hint, .solution:
+        case .conditionalText, .targetCondition, .goal, .allowedCommands, .limit, .hint, .solution,
+          .omittedSolution:
           if assignmentLineIndex == nil {
             addError(
               index, "this line is not part of free play or a task",
               "a `free` or `task` line before it")
           }
         case .show, .focus, .bigMode, .storedValues, .omit, .terminalText, .highlight, .picture,
-          .presenterNote, .outcome, .questionMarker:
+          .screen, .presenterNote, .outcome, .questionMarker:
           break
         }
       }
@@ -116,11 +117,12 @@ extension Scenario {
 
   /// A second picture would replace this one, and an answer shows the cluster.
   private func isPictureHidden(at index: Int) -> Bool {
-    let later: [Statement] = lines[(index + 1)...].map(\.statement)
-    guard let next = later.first(where: { $0.isLessonStop || $0.picture != nil }) else {
-      return false
+    func isPicture(_ statement: Statement) -> Bool {
+      if case .lesson(.screen) = statement { true } else { statement.picture != nil }
     }
-    return next.isAnswer || next.picture != nil
+    let later = lines[(index + 1)...].lazy.map(\.statement)
+    guard let next = later.first(where: { $0.isLessonStop || isPicture($0) }) else { return false }
+    return next.isAnswer || isPicture(next)
   }
 
   private func isDetailOfAnswer(at index: Int) -> Bool {

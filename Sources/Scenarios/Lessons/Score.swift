@@ -66,6 +66,17 @@ package struct Score: Sendable {
   }
 }
 
+extension History {
+  /// Extends the current branch to the step at which a task is solved, if waiting solves it.
+  ///
+  /// A task's last goal can come after the cluster has settled or stalled, where an outcome would stop.
+  package mutating func runToSolution(of attempt: Attempt) {
+    let score: Score = Score(of: attempt, onBranchOf: self)
+    let extendsBranch: Bool = score.history.branch == branch && score.history.step > end
+    if score.attempt.isSolved, extendsBranch { self = score.history }
+  }
+}
+
 extension Attempt {
   /// A phrase such as "3 of 5 points for the commands before `crash R0`".
   package var pointsText: String {

@@ -37,7 +37,9 @@ struct SessionTree: Sendable {
       append(.command(command.decodedFromSession(clients: clientCount)), line: line)
     case .skipped(let command): append(.skipped(command), line: line)
     case .reachedLessonStop(let stopNumber): lessonStopPositions[stopNumber] = position
-    case .stateHash, .eventHash, .checksum, .header, .question, .screen, .screenOfNote, .partList:
+    case .stateHash, .eventHash, .checksum, .header, .question, .screen, .note, .screenOfNote,
+      .saved,
+      .partList:
       break
     case .historyCommand(let command):
       guard apply(command, line: line) else {

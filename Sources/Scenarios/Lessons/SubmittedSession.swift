@@ -10,6 +10,12 @@ package struct SubmittedSession: Sendable {
     /// The step number that the simulation had reached when this move ended.
     package let endStep: Int
 
+    package init(line: Int, action: RecordedAction, endStep: Int) {
+      self.line = line
+      self.action = action
+      self.endStep = endStep
+    }
+
     /// Returns the part of this move that lies in a range of steps, or nil if no part does.
     ///
     /// The range excludes `startStep` and includes `lastStep`.
@@ -29,6 +35,20 @@ package struct SubmittedSession: Sendable {
     /// A phrase such as `main`, or `main up to step 80`.
     package let name: String
     package let moves: [StudentMove]
+
+    package init(name: String, moves: [StudentMove]) {
+      self.name = name
+      self.moves = moves
+    }
+
+    /// Returns the branch, and also its beginning if the student has gone back on it to a step.
+    package func withBeginning(upTo step: Int) -> [Branch] {
+      guard step < moves.last?.endStep ?? 0 else { return [self] }
+      let beginning: Branch = Branch(
+        name: "\(name) up to step \(step)",
+        moves: moves.compactMap { $0.trimmed(after: 0, upTo: step) })
+      return [self, beginning]
+    }
   }
 
   /// The submitted copy of the scenario, which is never run because the student may have edited it.
@@ -97,14 +117,7 @@ package struct SubmittedSession: Sendable {
       let moves: [StudentMove] =
         taskStart.flatMap { tree.recordedActions(on: index, after: $0) } ?? []
       let whole = Branch(name: tree.name(of: index), moves: moves)
-      let savedStep: Int = tree.position.step
-      guard index == tree.position.branch, savedStep < moves.last?.endStep ?? 0 else {
-        return [whole]
-      }
-      let beginning = Branch(
-        name: "\(whole.name) up to step \(savedStep)",
-        moves: moves.compactMap { $0.trimmed(after: 0, upTo: savedStep) })
-      return [whole, beginning]
+      return index == tree.position.branch ? whole.withBeginning(upTo: tree.position.step) : [whole]
     }
   }
 

@@ -7,8 +7,11 @@ extension History {
   package func warning(before statement: Scenario.Statement) -> String? {
     switch statement {
     case .historyCommand(.note(let text)):
-      guard let oldText = note(at: step), oldText != text, !text.isEmpty else { return nil }
-      return "this replaces the note \(quoted(oldText)); a step holds one note, so join the two"
+      guard let oldText = note(at: step, on: nil)?.text, oldText != text, !text.isEmpty else {
+        return nil
+      }
+      return
+        "this replaces the note \(quoted(oldText)); a scenario has one note at a step, so join the two"
     case .command(let command):
       guard let n = command.highestForgedSequence, world.settings.protocol.hasCheckpoints,
         world.rulesOff.contains(.withinWatermarks) || world.rulesOff.contains(.garbageCollection),

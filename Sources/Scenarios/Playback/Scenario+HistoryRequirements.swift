@@ -49,7 +49,7 @@ extension LessonLine {
       true
     case .show, .focus, .bigMode, .storedValues, .omit, .terminalText, .picture, .presenterNote,
       .ask,
-      .reveal, .allowedCommands, .limit, .hint, .questionMarker:
+      .reveal, .allowedCommands, .limit, .hint, .questionMarker, .screen, .omittedSolution:
       false
     }
   }

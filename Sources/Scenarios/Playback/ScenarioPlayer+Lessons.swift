@@ -16,6 +16,7 @@ extension ScenarioPlayer {
     // A highlighted item need not exist until the lesson next waits for the user, so defer the
     // check until then.
     case .highlight(_?), .show(.message(_?)): uncheckedHighlightLines.append(index)
+    case .screen(let screen) where screen.message != nil: uncheckedHighlightLines.append(index)
     case .highlight(nil): uncheckedHighlightLines = []
     case .reveal:
       // Skip a `reveal` line that has no question, because `lessonErrors` reports that mistake.
@@ -52,10 +53,18 @@ extension ScenarioPlayer {
         recordOutcome(index, target.whyMissing(in: history.world))
       case .lesson(.show(.message(let message?))):
         recordOutcome(index, HighlightTarget.message(message).whyMissing(in: history.world))
+      case .lesson(.screen(let screen)):
+        recordOutcome(index, screen.message.flatMap(whyMissingFromScreen))
       default: break
       }
     }
     uncheckedHighlightLines = []
+  }
+
+  /// A number may also name a message that has already arrived.
+  private func whyMissingFromScreen(_ message: MessageReference) -> String? {
+    if case .number(let id) = message, id <= history.world.copiesSent { return nil }
+    return HighlightTarget.message(message).whyMissing(in: history.world)
   }
 
   private mutating func recordOutcome(
@@ -84,6 +93,7 @@ extension ScenarioPlayer {
       let goalText = assignment.goals[metGoalIndex].condition.text
       return recordOutcome(index, "`\(goalText)` is already true at the start")
     }
+    guard !assignment.omitsSolution else { return recordOutcome(index, nil) }
     for command in assignment.solution {
       do throws(CommandError) {
         try historyCopy.perform(command)

@@ -54,7 +54,9 @@ extension ScenarioPlayer {
           text: savedLine.entry.text.split(separator: " ").prefix(3).joined(separator: " "),
           failure: replay.verifier.lastMatchingLine == savedLine ? nil : problem))
       return
-    case .question, .reachedLessonStop, .checksum, .header, .screen, .screenOfNote, .partList:
+    case .note(let text, _): line = Scenario.Line(savedLine.number, .historyCommand(.note(text)))
+    case .question, .reachedLessonStop, .checksum, .header, .screen, .screenOfNote, .saved,
+      .partList:
       return
     }
     onEvents(line, [])

@@ -140,19 +140,14 @@ extension SessionWriter {
   }
 
   mutating func writeNotes(of index: Int, _ history: History) {
-    let (oldNotes, newNotes) = (branches[index].notes, history.branches[index].notes)
-    if oldNotes == newNotes { return }
-    let id = branches[index].id
-    for note in oldNotes where !newNotes.contains(where: { $0.step == note.step }) {
-      moveCursor(to: Cursor(branchID: id, step: note.step))
-      write(.note(""))
+    let (removed, written) = history.branches[index].changesOfNotes(since: branches[index].notes)
+    for note in removed.map({ Note(step: $0.step, text: "", on: $0.screen) }) + written {
+      moveCursor(to: Cursor(branchID: branches[index].id, step: note.step))
+      let entry: Session.Entry =
+        note.screen.map { .note(note.text, on: $0) } ?? .historyCommand(.note(note.text))
+      lines.append(entry.text)
     }
-    for note in newNotes where !oldNotes.contains(note) {
-      moveCursor(to: Cursor(branchID: id, step: note.step))
-      write(.note(note.text))
-      if let screen = note.screen { lines.append(Session.Entry.screenOfNote(screen).text) }
-    }
-    branches[index].notes = newNotes
+    branches[index].notes = history.branches[index].notes
   }
 
   mutating func writeLessonStops(_ newStops: [LessonStop]) {

@@ -116,8 +116,12 @@ package struct SessionWriter: Sendable {
     _ context: SessionContext, writingPathsWith shorten: (String) -> String = { $0 }
   ) -> [String] {
     defer { writtenContext = context }
-    let entries: [Session.Entry] = context.entries(since: writtenContext).map {
-      if case .partList(let line) = $0 { .partList(line.mappingPath(shorten)) } else { $0 }
+    let entries: [Session.Entry] = context.entries(since: writtenContext).map { entry in
+      switch entry {
+      case .partList(let line): .partList(line.mappingPath(shorten))
+      case .saved(let file): .saved(Session.SavedFile(path: shorten(file.path), hash: file.hash))
+      default: entry
+      }
     }
     return finishedBlock(entries.map(\.text))
   }
@@ -136,13 +140,13 @@ package struct SessionWriter: Sendable {
   /// Returns the text of a complete session file: the scenario, followed by the recorded history.
   package static func fileContents(
     _ scenario: Scenario, _ history: History, reached: [ReachedLessonStop] = [],
-    screen: SavedScreen? = nil, program: String
+    context: SessionContext = SessionContext(), program: String,
+    writingPathsWith shorten: (String) -> String = { $0 }
   ) -> String {
     var writer = SessionWriter()
     let header: String = writer.fileHeader(scenario, program: program)
     let lines: [String] =
-      writer.lines(
-        history, reached: reached) + writer.lines(SessionContext(screen: screen))
+      writer.lines(history, reached: reached) + writer.lines(context, writingPathsWith: shorten)
     return header + lines.map { $0 + "\n" }.joined()
   }
 

@@ -62,6 +62,7 @@ extension Model {
       }
       guard holds else { throw InputRefusal("\(hint(.conditionFails)): \(condition.text)") }
       notice = Notice("\(hint(.conditionHolds)): \(condition.text)")
+    case .historyCommand(.note(let text)): try writeNote(text)
     case .historyCommand(let command):
       try begin(typed: PendingWork(command, in: history))
     case .lessonStop(nil): return try execute(ScreenCommand.withoutArguments(.pause))
@@ -195,6 +196,6 @@ extension Model {
 
 extension Tab {
   init?(_ tabSelection: TabSelection) {
-    self.init(stableName: String(tabSelection.text.prefix { $0 != " " }))
+    self.init(stableName: tabSelection.tabName)
   }
 }

@@ -56,13 +56,9 @@ extension Model {
 
   /// Finishes a single command, which has run as pending work.
   mutating func completeWork(of started: StartedCommand) {
-    let command = started.input.commands[0]
-    let onlyPassesTime = command.role == .neither && !command.isWorkload
-    var question = AskedQuestion(
-      command.isWorkload ? [] : [QuestionPart(command)], after: started.start.step,
-      upTo: history.step, at: replica)
-    question.client = command.affectedClient
-    finish(started, asking: onlyPassesTime ? nil : question)
+    let question = AskedQuestion(
+      giving: started.input.commands[0], after: started.start.step, upTo: history.step, at: replica)
+    finish(started, asking: question)
   }
 
   /// Records a command that has been applied, for undo and for the question, and reports it.

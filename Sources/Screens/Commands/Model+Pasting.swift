@@ -1,5 +1,6 @@
 internal import Cells
 internal import Language
+internal import Scenarios
 
 /// Runs several lines, or the commands of one line, in order.
 extension Model {
@@ -12,8 +13,9 @@ extension Model {
       throw InputRefusal.line(
         "the pasted text is too long; paste less than 1 MB, or open it as a file")
     }
-    guard text.contains(where: \.isNewline), !Self.isQuotationOpen(prompt.editor.textBeforeCursor)
-    else {
+    let isInText: Bool =
+      prompt.typedNote != nil || Self.isQuotationOpen(prompt.editor.textBeforeCursor)
+    guard text.contains(where: \.isNewline), !isInText else {
       prompt.insert(pasted: text)
       return .none
     }
@@ -61,6 +63,7 @@ extension Model {
       lines.submittedLineCount += 1
       lines.refusal = nil
       workQueue.pastedLines = lines
+      actionLog.beginNextInput(from: undoableState, in: history)
       setOverlay(.prompt)
       notice = nil
       prompt.replace(with: line)

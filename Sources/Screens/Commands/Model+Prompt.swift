@@ -56,6 +56,7 @@ extension Model {
   mutating func handlePaletteKey(_ key: Key) throws(InputRefusal) -> UpdateEffect {
     let before: Prompt = prompt
     switch key {
+    case .escape where prompt.isForNote: closePromptAboveOutcome()
     case .escape: returnToTab()
     case .enter: return try submitPrompt()
     case .tab: complete()
@@ -121,9 +122,11 @@ extension Model {
       return .none
     case nil: break
     }
-    let typedText =
-      prompt.typedNote.map { TimeCommand.note($0).text }
-      ?? Self.addingMissingClosingQuote(TextNormalizer.normalized(prompt.text))
+    if let note = prompt.typedNote {
+      if prompt.isNoteUnchanged { closePromptAboveOutcome() } else { try writeNote(note) }
+      return .none
+    }
+    let typedText = Self.addingMissingClosingQuote(TextNormalizer.normalized(prompt.text))
     guard typedText.contains(where: { $0 != " " }) else {
       returnToTab()
       return .none

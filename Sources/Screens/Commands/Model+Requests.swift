@@ -1,4 +1,5 @@
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// Sends requests, one at a time or as traffic.
@@ -18,7 +19,7 @@ extension Model {
 
   /// Sends the request that a run or an outcome needs, which undo does not count as a command.
   mutating func sendAutomaticRequest(from sender: ClientID? = nil) throws(InputRefusal) {
-    let earlierActivity: ActionLog.Activity? = actionLog.activity
+    let earlierActivity: ActionLog<UndoableScreen>.Activity? = actionLog.activity
     try sendNewRequest(from: sender)
     actionLog.activity = earlierActivity ?? .automaticRequest
   }

@@ -69,6 +69,8 @@ struct PromptDrawing: Drawing {
       return Span(scene.asciiIfNeeded(rejection + pasteFailureSuffix), .fault)
     }
     if let preview = reconfigurationPreview { return Span(scene.asciiIfNeeded(preview)) }
+    if let reason = prompt.reason { return Span(scene.asciiIfNeeded(reason), Style(.notice)) }
+    if prompt.typedNote != nil { return Span("Enter: write the note  Esc: close", .muted) }
     if prompt.isExample {
       return Span("Enter: run  type to replace the arguments  Esc: close", .muted)
     }

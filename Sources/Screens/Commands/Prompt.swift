@@ -19,14 +19,27 @@ package struct Prompt: Hashable, Sendable {
   /// paste fails.
   package internal(set) var pasteFailureNote: String?
 
-  /// Whether the key for notes has opened the prompt, so that quotation marks are part of the text.
-  var isForNote: Bool = false
+  /// The line with which the key for notes has opened the prompt; nil if another key has.
+  ///
+  /// In such a prompt, quotation marks are part of the text.
+  private var initialNoteLine: String?
+
+  /// Whether an outcome was open when the prompt opened.
+  var coversOutcome: Bool = false
+
+  /// Why the program has opened the prompt by itself, if it has.
+  var reason: String?
 
   /// Whether the line is an example that the user has not edited, whose arguments typing replaces.
   var isExample: Bool = false
 
   /// What the key for notes puts into the prompt.
-  static let startOfNote: String = "note \""
+  private static let startOfNote: String = "note \""
+
+  var isForNote: Bool { initialNoteLine != nil }
+
+  /// Whether the user has left the note as it was, so that there is nothing to write.
+  var isNoteUnchanged: Bool { initialNoteLine == text }
 
   /// The note as it was typed, without any closing quotation mark; nil if the line is no such note.
   var typedNote: String? {
@@ -43,6 +56,16 @@ package struct Prompt: Hashable, Sendable {
   /// size, because one character can have any number of combining marks.
   static let maxBytes = Note.maxTextLength + 8
 
+  /// Fills the prompt with a note to edit, or with the start of a new one.
+  mutating func beginNote(_ note: String) {
+    for spelling in [note.onOneLine, note.onOneLine.replacing("\"", with: "\\\"")] {
+      replace(with: Self.startOfNote + spelling)
+      initialNoteLine = text
+      // A quotation mark at the end of the note would be taken for the closing one.
+      if typedNote == note.onOneLine { return }
+    }
+  }
+
   mutating func insert(_ text: String) {
     // A space adds to an example, as for the options of `export`.
     if isExample, text != " " { editor = LineEditor(self.text.prefix { $0 != " " } + " ") }
@@ -57,7 +80,10 @@ package struct Prompt: Hashable, Sendable {
   ///
   /// The text is rejected rather than truncated, because truncation could change a command's
   /// meaning.
-  mutating func insert(pasted text: String) {
+  mutating func insert(pasted lines: String) {
+    // A line break inside the text separates two words.
+    let body: Substring = lines.dropLast(lines.last?.isNewline ?? false ? 1 : 0)
+    let text: String = String(body.map { $0.isNewline ? " " : $0 })
     let length = self.text.utf8.count + text.utf8.count
     guard length <= Self.maxBytes else {
       rejectionReason =
@@ -72,7 +98,12 @@ package struct Prompt: Hashable, Sendable {
   /// An error stays while the cursor moves towards its cause.
   mutating func edit(with key: Key) {
     let oldText: String = text
+    let wasNote: Bool = typedNote != nil
     if editor.edit(with: key) { selectedIndex = nil }
+    // Clearing a note must not turn the next sentence into a command.
+    if wasNote, key == .control("u"), typedNote == nil {
+      for character in Self.startOfNote { editor.insert(character) }
+    }
     isExample = false
     if text != oldText { clearSelectionAndErrors() }
   }

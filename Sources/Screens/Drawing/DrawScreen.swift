@@ -34,7 +34,7 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
     scene: scene, selection: selection, offeredActions: model.offeredActions,
     model: model)
   let commentary = CommentaryDrawing(
-    scene: displayedScene, notice: model.notice, progressNotice: model.workQueue.progress,
+    scene: displayedScene, notice: model.notice, progressNotice: model.progressWithTypedText,
     spaceJob: model.spaceJob)
   let textArea: TextArea = TextArea(scene, commentary, timeline: screen.timeline)
   let body: BodyLayout = textArea.body
@@ -54,9 +54,10 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
   } else if let picture = scene.stopPicture {
     parts.append(StopPictureDrawing(scene: scene, picture: picture).screenPart(body.tabArea))
   } else {
+    let sceneOfTab: Scene = scene.sceneOfTab
     parts +=
-      OutcomeQuorums(scene, in: body.tabContent)?.partsIfShown(body)
-      ?? model.tabs[model.tab].parts(compareTab == nil ? scene.sceneOfTab : displayedScene, body)
+      OutcomeQuorums(sceneOfTab, in: body.tabContent)?.partsIfShown(body)
+      ?? model.tabs[model.tab].parts(compareTab == nil ? sceneOfTab : displayedScene, body)
   }
   parts += auxiliaryParts(scene, body) + textArea.parts
   if model.isTabCovered { parts.append(overlayPart(model, scene, in: body.tabArea)) }

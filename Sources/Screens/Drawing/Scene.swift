@@ -53,6 +53,8 @@ final class Scene: SharedState {
 
   /// Whether the screen has only a title, the picture and a caption; see `isFollowingScript`.
   private(set) lazy var followsScript: Bool = isFollowingScript
+  /// The stop's `screen` line, in the scene that draws the stop's tab.
+  private(set) var screenOfStop: ShownScreen?
   private(set) lazy var shownParts: ShownParts = ShownParts(self, atStop: latestStopIndex)
 
   private(set) lazy var narration: Narration? = LessonDrawing(scene: self).narration
@@ -72,13 +74,15 @@ final class Scene: SharedState {
   /// The request that every tab and text is about.
   private(set) lazy var focus: RequestFocus = messageLog.focus(
     in: world, chosen: chosenSequence,
-    explained: openOutcome?.shown.outcome.subject?.name ?? pointedRequest ?? playback.text?.request)
+    explained: openOutcome?.shown.outcome.subject?.name ?? restoredScreen?.screen.followedRequest
+      ?? pointedRequest ?? playback.text?.request)
 
   var focusedSequence: SequenceNumber { focus.sequence }
 
   /// The sequence number that the user, a lesson or the current round has singled out.
   var chosenSequence: SequenceNumber? {
-    cursor.sequence ?? pointedItems.sequences.first ?? shownRound?.sequence
+    cursor.sequence ?? restoredScreen?.followedSequence ?? pointedItems.sequences.first
+      ?? shownRound?.sequence
   }
 
   /// A simulation that runs a different protocol for comparison.
@@ -112,6 +116,7 @@ final class Scene: SharedState {
       comparedSimulation.messages, comparedSimulation.previousWorld
     )
     presentation.hideRound()
+    presentation.restoredScreen = nil
     historyCache.diagram = nil
     playback.animation = nil
     playback.headline = nil
@@ -131,6 +136,7 @@ final class Scene: SharedState {
     followsScript = false
     pointedItems = LessonHighlights([], in: world)
     cursor.sequence = nil
+    presentation.restoredScreen = nil
     shownParts = ShownParts(self, atStop: nil)
   }
 
@@ -138,7 +144,8 @@ final class Scene: SharedState {
   var sceneOfTab: Scene {
     guard followsScript, lessonDisplay.showsWholeTab else { return self }
     let scene: Scene = Scene(self, highlightsSelectedReplica: highlightsSelectedReplica)
-    scene.followsScript = false
+    scene.screenOfStop = lessonDisplay.screen
+    scene.followsScript = scene.screenOfStop?.flags.contains(.atRound) ?? false
     return scene
   }
 

@@ -48,7 +48,7 @@ struct CommentaryDrawing: Drawing {
     }
     let noticeLines: [[Span]] = allocateRows(noticeSpans(size.columns))
     guard scene.showsEvents, !scene.omitsDetails else {
-      return allocateRows(noteSpans) + noticeLines
+      return allocateRows(scene.mainText == .outcome ? [] : noteSpans) + noticeLines
     }
     let mayBeBold: Bool =
       scene.mainText == .events && (noticeLines.isEmpty || echoInHeadline != nil)
@@ -129,6 +129,7 @@ struct CommentaryDrawing: Drawing {
       if let step = scene.historyCache.scannedUpToStep {
         return [Span("searching the history: step \(step) of \(history.step)", Style(.notice))]
       }
+      if scene.mainText == .outcome { return noteBelowOutcome }
       guard scene.showsEvents, !scene.isRunning, scene.upcomingCommand != nil else { return [] }
       return [Span(firstFitting(columns, upcomingCommandTexts), Style(.notice))]
     }
@@ -149,7 +150,21 @@ struct CommentaryDrawing: Drawing {
     return [Span(answer.progressLabel + " ", .muted)]
   }
 
-  private var noteSpans: [Span] { spans(ofNote: history.note(at: history.step)) }
+  /// The note of this screen; without one, free play names a note on another screen of the step.
+  private var noteSpans: [Span] {
+    guard let screen = scene.historyCache.screenOfNotes else {
+      return spans(ofNote: history.note(at: history.step))
+    }
+    if let note = history.note(shownOn: screen) { return spans(ofNote: note.text) }
+    guard !scene.followsScript, let other = history.notes(at: history.step).first else { return [] }
+    return [Span("note on another screen  \"\(other.text.onOneLine)\"", .muted)]
+  }
+
+  /// An outcome's caption has the rows of the note, which then takes the place of a notice.
+  private var noteBelowOutcome: [Span] {
+    let note: Note? = scene.historyCache.screenOfNotes.flatMap(history.note(shownOn:))
+    return spans(ofNote: note?.text)
+  }
 
   private func spans(ofNote note: String?) -> [Span] {
     note.map {

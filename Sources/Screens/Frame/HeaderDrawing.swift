@@ -32,7 +32,13 @@ struct HeaderDrawing: Drawing {
   }
 
   private func rightSpans(in region: Region) -> [Span] {
-    faultStatusSpans(region.columns) + [Span(" ", Style(.header))]
+    let gap: Span = Span(" ", Style(.header))
+    let warning: [Span] = autosaveWarning.map { [$0, gap] } ?? []
+    return warning + faultStatusSpans(region.columns - warning.columns) + [gap]
+  }
+
+  var autosaveWarning: Span? {
+    scene.scenarioLibrary.isAutosaveFailing ? Span(" no autosave ", Style(.alert)) : nil
   }
 
   private func leftWidth(in region: Region, beside rightSpans: [Span]) -> Int {

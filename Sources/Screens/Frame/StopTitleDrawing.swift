@@ -22,15 +22,22 @@ struct StopTitleDrawing: Drawing {
     return (partTitle ?? scene.lesson?.scenario.title ?? "A lesson").onOneLine
   }
 
-  /// Empty in a lesson with answers, which count their own rounds.
+  /// Empty in a lesson whose answers count their own rounds.
   private var counter: String {
-    if let answer = scene.presentation.answer {
+    let hasRounds: Bool = scene.lesson?.hasRounds ?? true
+    if let answer = scene.presentation.answer, answer.lessonStop == nil || hasRounds {
       return "\(answer.index + 1) of \(answer.stops.count)"
     }
-    guard let lesson = scene.lesson, !lesson.hasAnswers, lesson.stopCount > 1,
+    guard let lesson = scene.lesson, !hasRounds, lesson.stopCount > 1,
       let stop = scene.latestStopIndex
     else { return "" }
     return "\(min(stop + 1, lesson.stopCount)) of \(lesson.stopCount)"
+  }
+
+  /// Above the title itself, the top row has the lecture's title.
+  private var heading: String {
+    guard scene.showsTitle else { return (partNumber.map { "\($0)  " } ?? "") + title }
+    return partNumber == nil ? "" : scene.parts.lectureTitle?.onOneLine ?? ""
   }
 
   func headerPart(_ region: Region) -> ScreenPart {
@@ -38,17 +45,15 @@ struct StopTitleDrawing: Drawing {
       let style = Style(.header)
       buffer.fill(region, with: Cell(" ", style))
       let row = region.inset(horizontally: 1)
-      guard !scene.showsTitle else {
-        let lectureTitle = partNumber == nil ? nil : scene.parts.lectureTitle
-        return scene.putLines(&buffer, [[Span(lectureTitle?.onOneLine ?? "", style)]], in: row)
-      }
       let wordings = [false, true].map { isShort in
-        let items = header.itemsOfStop(isShort: isShort) + [Span(counter, style)]
+        var items: [Span] = [header.autosaveWarning].compactMap(\.self)
+        if !scene.showsTitle {
+          items += header.itemsOfStop(isShort: isShort) + [Span(counter, style)]
+        }
         return items.filter { !$0.text.isEmpty }.flatMap { [Span("  ", style), $0] }
       }
       let items = firstFitting(row.columns - Self.leastTitleWidth, wordings)
-      let heading = Span((partNumber.map { "\($0)  " } ?? "") + title, style)
-      scene.putLines(&buffer, [[heading]], in: row.inset(right: items.columns))
+      scene.putLines(&buffer, [[Span(heading, style)]], in: row.inset(right: items.columns))
       scene.putLines(&buffer, [items], in: row.split(right: items.columns).right)
     }
   }

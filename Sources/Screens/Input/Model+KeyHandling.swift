@@ -64,6 +64,7 @@ extension Model {
       returnToTab()
       presentation.dismissOutcome()
     }
+    if !OpenOutcome.staysOpen(for: action) { presentation.restoredScreen?.hideQuorums() }
     return try perform(action)
   }
 
@@ -138,11 +139,7 @@ extension Model {
         display.collapsesStatusMessages
           ? "STATUS messages and their answers are collapsed"
           : "STATUS messages and their answers are expanded")
-    case .addNote:
-      // Pause, so that the step being annotated stays current while the note is typed.
-      isRunning = false
-      openPrompt(Prompt.startOfNote)
-      prompt.isForNote = true
+    case .addNote: openPromptForNote()
     case .runOrPause: if try !startLessonPlayback() { try runOrPause() }
     case .runBackOrPause: try runBackOrPause()
     case .runFromStart where lesson != nil: try beginLesson()
@@ -229,6 +226,8 @@ extension Model {
       leaveAnswer()
     } else if isTabCovered {
       returnToTab()
+    } else if restoredScreen?.sequenceOfQuorums != nil {
+      presentation.restoredScreen?.hideQuorums()
     } else if presentation.answer != nil {
       leaveAnswer()
       notice = Notice("you left the answer")

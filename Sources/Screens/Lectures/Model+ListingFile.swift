@@ -7,18 +7,21 @@ extension Model {
   package mutating func adopt(_ journalled: JournalledPartList) {
     scenarioLibrary.parts = journalled.list
     teachingAids.shownEntry = journalled.shownEntry
-    teachingAids.writtenNotes = journalled.writtenNotes
     // Before format 6, a note could be in no part.
+    let unlisted: [NoteIdentity] =
+      journalled.predatesRecordings ? journalled.notesWithoutPart.map(\.identity) : []
+    teachingAids.writtenNotes = WrittenNotes(
+      journalled.writtenNotes.filter { !unlisted.contains($0.identity) }, in: history,
+      haveScreens: journalled.hasScreensOfNotes)
     guard journalled.predatesRecordings else { return }
-    let unlisted: [NoteIdentity] = journalled.notesWithoutPart.map(\.identity)
-    teachingAids.writtenNotes.removeAll(where: unlisted.contains)
     let listedTexts: [String] = parts.entries.flatMap(\.part.scenario.noteTexts)
     listWork(
       withQuestions: false, exceptNotes: journalled.hasNotesWithoutIdentity ? listedTexts : [])
-    let found: [StateHash] = teachingAids.writtenNotes.map(\.position)
+    let found: [StateHash] = teachingAids.writtenNotes.records.map(\.identity.position)
+    let written: [NoteIdentity] = journalled.writtenNotes.map(\.identity)
     scenarioLibrary.parts.addNotesWithoutRun(
       journalled.notesWithoutPart.filter {
-        !journalled.writtenNotes.contains($0.identity) || !found.contains($0.identity.position)
+        !written.contains($0.identity) || !found.contains($0.identity.position)
       })
   }
 
@@ -44,7 +47,7 @@ extension Model {
       teachingAids.shownEntry = id.map { PartList.ShownEntry($0, continues: false) }
     }
     listWork(withQuestions: listsQuestions, exceptNotes: [])
-    teachingAids.writtenNotes += scenarioLibrary.parts.removeCopies(ofPartsIn: earlier)
+    scenarioLibrary.parts.removeCopies(ofPartsIn: earlier, with: &teachingAids.writtenNotes)
   }
 
   /// Goes through the branches, and lists their notes and questions in the order of their steps.
@@ -56,17 +59,23 @@ extension Model {
       otherTexts.insert(text)
     }
     for (index, branch) in original.branches.enumerated() {
-      let noteSteps: [Int] = branch.notes.filter { !otherTexts.contains($0.text) }.map(\.step)
+      let notesByStep: [Int: [Note]] = Dictionary(
+        grouping: branch.notes.filter { $0.screen != nil || !otherTexts.contains($0.text) },
+        by: \.step)
       let asked: [AskedQuestion] = withQuestions ? branch.questions.filter(\.isAnswered) : []
-      for step in Set(noteSteps + asked.map(\.end)).sorted() {
-        history.go(to: index, step: step)
+      for step in Set(notesByStep.keys + asked.map(\.end)).sorted() {
+        // Unlike `go`, `seek` continues from the current step.
+        if history.branch == index { history.seek(step) } else { history.go(to: index, step: step) }
         if let question = asked.first(where: { $0.end == step }) {
           let nextCommand: Int? = history.recordedCommands(after: step, upTo: history.end).first?
             .step
           list(
             question, answerSteps: step...(nextCommand.map { $0 - 1 } ?? history.end), verdict: nil)
         }
-        if noteSteps.contains(step), identityOfCurrentNote == nil { addCurrentNote() }
+        for note in notesByStep[step, default: []]
+        where teachingAids.writtenNotes.identity(of: note, in: history) == nil {
+          list(note)
+        }
       }
     }
   }

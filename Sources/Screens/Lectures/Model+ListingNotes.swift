@@ -4,101 +4,137 @@ internal import Simulation
 
 /// Puts each of the user's notes into the part that it is about.
 ///
-/// That is the lesson on the screen, a question whose outcome the user has seen, or else a
-/// recording: the steps of one branch, with a stop for each note.
+/// That is the lesson at whose stop it was written, a question whose outcome the user has seen, or
+/// else a recording: the steps of one branch, with a stop for each note.
 extension Model {
-  /// Lists the note that was just written at the current step, in place of the one that was there.
-  mutating func listNote(replacing old: Note?) {
-    history.setScreenOfNote(
-      Note.Screen(tab: shownTab, replica: replica, askedStep: shownOutcome?.steps.lowerBound))
-    guard let holder = identityOfCurrentNote.flatMap(parts.holder),
-      old != nil || parts.number(of: holder.id) == nil
-    else { return addCurrentNote() }
+  private var writtenNotes: WrittenNotes { teachingAids.writtenNotes }
+
+  /// Makes the list agree with a change of the current step's notes; `new` is empty after a removal.
+  mutating func relist(_ old: Note?, as new: Note) {
+    guard let identity = writtenNotes.identity(of: old ?? new, in: history),
+      let holder = parts.holder(of: identity), old != nil || parts.number(of: holder.id) == nil
+    else { return list(new) }
+    guard !new.text.isEmpty, old?.isOn(new.screen) ?? true else {
+      remove(identity, from: holder)
+      return list(new)
+    }
     let isBeforeAnsweredQuestion: Bool =
-      lesson == nil && currentQuestion == nil && !holder.part.scenario.isRecording
-    let isRepeated: Bool =
-      history.note(at: history.step) == old?.text && shownTab == old?.screen?.tab
-    if isBeforeAnsweredQuestion, isRepeated {
+      lesson == nil && currentQuestion == nil && !isOpenRecording(holder)
+    if isBeforeAnsweredQuestion, old?.text == new.text {
       // The same note again is meant for the next question, so the first part keeps its own.
-      if let note = identifyCurrentNote() { record(note) }
+      record(identify(new))
     } else {
-      updateListedNote()
+      scenarioLibrary.parts.rewrite(identity, as: new.text)
     }
   }
 
-  /// Makes the part that has the note of the current step agree with the history.
-  mutating func updateListedNote() {
-    guard let identity = identityOfCurrentNote, let holder = parts.holder(of: identity) else {
-      return
-    }
-    scenarioLibrary.parts.replaceNote(identity, with: history.wholeNote(at: history.step))
-    // Without notes, a question is told in the program's words again.
-    if holder.part.scenario.stopsAtNotes, parts[id: holder.id]?.part.scenario.noteIdentities == [],
-      let question = questionOfNote, history.key(of: question) == holder.key
-    {
-      relist(question, with: [], replacing: holder.id)
-    }
-  }
-
-  /// Lists the note of the current step, which no part has yet.
-  mutating func addCurrentNote() {
-    guard let note = identifyCurrentNote() else { return }
-    if let id = teachingAids.shownEntry?.id, parts[id: id] != nil, let place = placeInLesson {
-      return scenarioLibrary.parts.assign(note, to: id, at: place)
-    }
+  /// Lists a note of the current step, which no part has yet.
+  mutating func list(_ written: Note) {
+    guard !written.text.isEmpty else { return }
+    let note: ListedNote = identify(written)
+    if let id = teachingAids.shownEntry?.id, assign(note, toLesson: id) { return }
     guard listsQuestions else { return }
     guard let question = questionOfNote else { return record(note) }
     let key: StateHash = history.key(of: question)
-    if let demo = demo(answering: question), let entry = parts[key: key] {
-      let next: Int? = demo.reachedStops.firstIndex { $0.step >= history.step }
-      return scenarioLibrary.parts.assign(note, to: entry.id, at: .stop(next ?? demo.stopCount))
+    if demo(answering: question) != nil, let entry = parts[key: key] {
+      if !assign(note, toLesson: entry.id) { record(note) }
+      return
     }
-    let listed = lastPartOnBranch { $0.key == key }
-    relist(question, with: (listed?.notes ?? []) + [note], replacing: listed?.id)
+    add(note, to: question, listedAs: lastPartOnBranch { $0.key == key })
   }
 
-  /// Returns the last of the matching parts whose notes are all on the current branch.
-  func lastPartOnBranch(where isMatch: (PartList.Entry) -> Bool) -> (id: Int, notes: [ListedNote])?
-  {
-    let available: [ListedNote] = notesOnBranch
-    for entry in parts.entries.reversed() where isMatch(entry) {
-      let identities: [NoteIdentity] = entry.part.scenario.noteIdentities
-      let notes: [ListedNote] = available.filter { identities.contains($0.identity) }
-      if notes.count == identities.count { return (entry.id, notes) }
+  /// The recording that a further note or an outcome on this branch would continue.
+  var recordingOnBranch: PartList.Entry? { lastPartOnBranch(where: isOpenRecording) }
+
+  /// Returns a part's notes; nil unless all are on the current branch.
+  func notes(of entry: PartList.Entry) -> [ListedNote]? {
+    let notes: [ListedNote] = entry.notes.compactMap { writtenNotes.note($0, in: history) }
+    return notes.count == entry.notes.count ? notes : nil
+  }
+
+  /// A part ends at its outcome, even if a note stands for that.
+  private func isOpenRecording(_ entry: PartList.Entry) -> Bool {
+    entry.isRecording && !writtenNotes.onOutcomes.contains(where: entry.notes.contains)
+  }
+
+  /// Returns the last of the matching parts whose notes were written on the current branch.
+  private func lastPartOnBranch(where isMatch: (PartList.Entry) -> Bool) -> PartList.Entry? {
+    parts.entries.last { entry in
+      let isOnBranch: Bool = [entry.notes.first, entry.notes.last].compactMap(\.self).allSatisfy {
+        writtenNotes.note($0, in: history) != nil
+      }
+      return isOnBranch && entry.id != teachingAids.shownEntry?.id && isMatch(entry)
     }
-    return nil
   }
 
-  /// The notes on the current branch that the user has written in this session.
-  var notesOnBranch: [ListedNote] {
-    history.notes(along: history.path(of: history.branch)).compactMap { note in
-      writtenNote(atStep: note.step).map { ListedNote($0, note) }
-    }
-  }
-
-  var identityOfCurrentNote: NoteIdentity? { writtenNote(atStep: history.step) }
-
-  private func writtenNote(atStep step: Int) -> NoteIdentity? {
-    let position: StateHash = history.position(ofStep: step)
-    return teachingAids.writtenNotes.last { $0.position == position }
-  }
-
-  /// Gives the note of the current step a new identity; nil if the step has no note.
-  private mutating func identifyCurrentNote() -> ListedNote? {
-    guard let note = history.wholeNote(at: history.step) else { return nil }
+  private mutating func identify(_ note: Note) -> ListedNote {
     let position: StateHash = history.position(ofStep: note.step)
     let identity: NoteIdentity = scenarioLibrary.parts.newNoteIdentity(at: position)
-    teachingAids.writtenNotes.append(identity)
+    teachingAids.writtenNotes.add(identity, of: note, in: history)
     return ListedNote(identity, note)
   }
 
   /// Adds a note to the recording of this branch, or begins one.
   private mutating func record(_ note: ListedNote) {
-    let recording = lastPartOnBranch(where: \.part.scenario.isRecording)
-    let notes: [ListedNote] = ((recording?.notes ?? []) + [note]).sorted { $0.step < $1.step }
-    let earlier: Scenario? = recording.flatMap { parts[id: $0.id]?.part.scenario }
-    let scenario: Scenario = RunScript.scenario(stoppingAt: notes, in: history, extending: earlier)
-    list(scenario, key: scenario.key, verdict: nil, replacing: recording?.id)
+    if let recording = recordingOnBranch, insert(note, into: recording, asking: nil) { return }
+    let scenario: Scenario = RunScript.scenario(stoppingAt: note, in: history)
+    list(scenario, key: scenario.key, verdict: nil, replacing: nil)
+  }
+
+  private mutating func add(
+    _ note: ListedNote, to question: AskedQuestion, listedAs entry: PartList.Entry?
+  ) {
+    let script: QuestionScript = QuestionScript(question, in: history)
+    // The first note replaces the program's narration, and one on the outcome replaces that stop.
+    if let entry, !entry.notes.isEmpty, entry.isRecording || !script.replacesOutcome(note),
+      insert(note, into: entry, asking: entry.isRecording ? nil : script)
+    {
+      return
+    }
+    let others: [ListedNote]? = entry.flatMap(notes)
+    relist(question, with: (others ?? []) + [note], replacing: others == nil ? nil : entry?.id)
+  }
+
+  /// Writes only the lines between the note's neighbours; returns false if one is not on this branch.
+  private mutating func insert(
+    _ note: ListedNote, into entry: PartList.Entry, asking question: QuestionScript?
+  ) -> Bool {
+    var previous: ListedNote?
+    var next: ListedNote?
+    for identity in entry.notes.reversed() {
+      guard let other = writtenNotes.note(identity, in: history) else { return false }
+      guard other.step > note.step else {
+        previous = other
+        break
+      }
+      next = other
+    }
+    let start: World = state(atStep: previous?.step ?? 0)
+    let lines: [Scenario.Line] =
+      question?.lines(from: start, stoppingAt: note, before: next)
+      ?? RunScript.lines(from: start, stoppingAt: note, before: next, in: history)
+    historyCache.stateAtLastNote = (history.storedPosition(ofStep: history.step), world)
+    scenarioLibrary.parts.insert(
+      lines, after: previous?.identity, before: next?.identity, in: entry.id)
+    return true
+  }
+
+  private func state(atStep step: Int) -> World {
+    guard let (position, world) = historyCache.stateAtLastNote,
+      position == history.storedPosition(ofStep: step)
+    else { return history.world(at: step) }
+    return world
+  }
+
+  private mutating func remove(_ identity: NoteIdentity, from holder: PartList.Entry) {
+    let remaining: [ListedNote] = holder.notes.filter { $0 != identity }.compactMap {
+      writtenNotes.note($0, in: history)
+    }
+    guard holder.part.scenario.stopsAtNotes, remaining.count == holder.notes.count - 1,
+      let question = questionOfNote, history.key(of: question) == holder.key
+    else { return scenarioLibrary.parts.remove(identity) }
+    // The outcome may need its stop again and, without notes, the program's narration.
+    relist(question, with: remaining, replacing: holder.id)
   }
 
   private mutating func relist(
@@ -116,19 +152,5 @@ extension Model {
     return history.branches[history.branch].questions.first {
       $0.isAnswered && $0.end >= history.step
     }
-  }
-
-  /// Nil if the user has left the lesson for work of their own, which an exercise keeps to itself.
-  private var placeInLesson: Scenario.NotePlace? {
-    guard let lesson else { return nil }
-    let stop: Int = latestStopIndex ?? 0
-    guard listsQuestions else { return .stop(stop) }
-    guard currentQuestion == nil else { return nil }
-    if let answer = currentLessonAnswer {
-      return answer.isAtEnd
-        ? .afterAnswer(ofStop: stop) : .duringAnswer(ofStop: stop, at: world.now)
-    }
-    let isPastLastStop: Bool = stop + 1 == lesson.stopCount && history.step > stepOfLatestStop
-    return isPastLastStop ? nil : .stop(stop)
   }
 }

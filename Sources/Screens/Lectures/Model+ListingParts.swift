@@ -22,6 +22,9 @@ extension Model {
     scenarioLibrary.parts.recordSave(of: entriesOfSession)
   }
 
+  /// Notes that a file has this session together with the whole list.
+  package mutating func recordSaveOfList() { scenarioLibrary.parts.recordSaveOfList() }
+
   /// Lists the outcome that has just been reached.
   mutating func listShownOutcome(of asked: AskedQuestion?) {
     guard listsQuestions, let shownOutcome else { return }
@@ -34,8 +37,7 @@ extension Model {
 
   /// Stores that a recording without a fault was run to its outcome; nil if there is no recording.
   private mutating func endRecording(at step: Int) -> AskedQuestion? {
-    guard lesson == nil || hasPlainFile, lastPartOnBranch(where: \.part.scenario.isRecording) != nil
-    else { return nil }
+    guard lesson == nil || hasPlainFile, recordingOnBranch != nil else { return nil }
     var question: AskedQuestion = AskedQuestion([], after: step, upTo: step, at: replica)
     question.isAnswered = true
     history.store(question)
@@ -54,13 +56,12 @@ extension Model {
       if parts[key: key] == nil { _ = scenarioLibrary.parts.add(Lecture.Part(scenario), key: key) }
       return
     }
-    var recording = lastPartOnBranch(where: \.part.scenario.isRecording)
-    if let lastNote = recording?.notes.last, lastNote.step > answerSteps.upperBound {
-      recording = nil
-    }
-    guard recording != nil || parts[key: key] == nil && !question.parts.isEmpty else { return }
-    let scenario: Scenario = script.scenario(answeredIn: answerSteps, notes: recording?.notes ?? [])
-    list(scenario, key: key, verdict: verdict, replacing: recording?.id)
+    let recording: PartList.Entry? = recordingOnBranch
+    var notes: [ListedNote] = recording.flatMap(self.notes) ?? []
+    if let lastNote = notes.last, lastNote.step > answerSteps.upperBound { notes = [] }
+    guard !notes.isEmpty || parts[key: key] == nil && !question.parts.isEmpty else { return }
+    let scenario: Scenario = script.scenario(answeredIn: answerSteps, notes: notes)
+    list(scenario, key: key, verdict: verdict, replacing: notes.isEmpty ? nil : recording?.id)
   }
 
   mutating func list(_ scenario: Scenario, key: StateHash, verdict: String?, replacing id: Int?) {
@@ -85,21 +86,24 @@ extension Model {
     }
     return parts.entries.filter {
       keys.contains($0.key) || $0.id == teachingAids.shownEntry?.id
-        || $0.part.scenario.noteIdentities.contains(where: teachingAids.writtenNotes.contains)
+        || $0.notes.contains(where: teachingAids.writtenNotes.contains)
     }
   }
 
-  /// Whether the user has written notes in free play, which only their parts show as stops.
-  package var hasRecordedDemo: Bool {
+  /// Whether the user has written notes in this session, which only their parts show as stops.
+  package var hasOwnNotes: Bool {
     // The notes that explain an attack have no screen.
-    teachingAids.shownEntry == nil
-      && history.branches.contains { $0.notes.contains { $0.screen != nil } }
+    history.branches.contains { $0.notes.contains { $0.screen != nil } }
   }
 
   /// Whether the current branch has steps of the user's own that no part stands for.
   package var hasUnlistedRun: Bool {
     guard listsQuestions else { return false }
-    if let lastNote = notesOnBranch.last, !(currentQuestion?.isAnswered ?? false) {
+    let lastNote: Note? = history.notes(along: history.path(of: history.branch)).last {
+      teachingAids.writtenNotes.identity(of: $0, in: history) != nil
+        && $0.screen?.details[.stop] == nil
+    }
+    if let lastNote, !(currentQuestion?.isAnswered ?? false) {
       return lastNote.step < history.step
     }
     if let question = currentQuestion {

@@ -57,7 +57,7 @@ struct LessonDrawing: Drawing {
     // The title of a stop has the counter. An answer counts its own rounds, and a second counter
     // would seem to jump.
     func counter(_ number: Int) -> String {
-      scene.followsScript || lesson.hasAnswers ? "" : "\(number)/\(lesson.stopCount)"
+      scene.followsScript || lesson.hasRounds ? "" : "\(number)/\(lesson.stopCount)"
     }
     guard let stop = scene.latestStopIndex else {
       let title: String =

@@ -20,6 +20,8 @@ package struct Lesson: Sendable {
 
   /// The lesson stops (points where the lesson waits for the user) reached so far, in order.
   var reachedStops: [Stop] = []
+  /// Whether no reached stop has an earlier step than the one before it.
+  private(set) var areStopsInOrder: Bool = true
   /// The index of the next scenario line to run.
   var nextLineIndex = 0
 
@@ -32,6 +34,12 @@ package struct Lesson: Sendable {
     preview = Lazy { LessonPreview(scenario) }
     narrations = scenario.narrations(for: .screen)
     hasAnswers = scenario.statements.contains(where: \.isAnswer)
+    hasRounds = scenario.lessonStopLineIndices.enumerated().contains { [narrations] stop, line in
+      let statement: Scenario.Statement = scenario.lines[line].statement
+      return statement == .lesson(.outcome(playsRounds: true))
+        || statement.isAnswer
+          && !(narrations[stop].isEmpty && scenario.remarks(onAnswerAt: line).isEmpty)
+    }
     hasText =
       narrations.contains { !$0.isEmpty } || scenario.statements.contains { $0.picture != nil }
     stopLineIndices = scenario.lessonStopLineIndices
@@ -47,6 +55,9 @@ package struct Lesson: Sendable {
     }
     let restoredStopPositions = reachedStops.prefix(narrations.count)
     self.reachedStops = restoredStopPositions.map { Stop(step: $0.step, branch: $0.branch) }
+    areStopsInOrder = zip(restoredStopPositions, restoredStopPositions.dropFirst()).allSatisfy {
+      $0.step <= $1.step
+    }
     nextLineIndex =
       restoredStopPositions.isEmpty
       ? 0
@@ -76,6 +87,7 @@ package struct Lesson: Sendable {
 
   /// Records a newly reached lesson stop; the scenario will resume from `lineIndex`.
   mutating func recordReachedStop(_ stop: Stop, before lineIndex: Int) {
+    if let last = reachedStops.last, stop.step < last.step { areStopsInOrder = false }
     reachedStops.append(stop)
     self.nextLineIndex = lineIndex
     skipLinesOfCurrentStop()
@@ -145,6 +157,8 @@ package struct Lesson: Sendable {
   let hasText: Bool
   /// Whether it has an `outcome` or `play-answer` line.
   let hasAnswers: Bool
+  /// Whether one of those lines has several stops, which have a counter of their own.
+  let hasRounds: Bool
   /// The text from which the usual height of the lesson panel is chosen.
   let longestNarration: String
 

@@ -85,6 +85,12 @@ extension PlayedAnswer {
     if step == nil, case .time = condition { step = history.step }
     guard let step else { return }
     let index: Int = stops.firstIndex { $0.step > step } ?? stops.count - 1
-    stops.insert(ShownRound(step: step, sentences: [text], isNarration: true), at: index)
+    var remark: ShownRound = ShownRound(step: step, sentences: [text], isNarration: true)
+    // The remark has the picture of the round that it is about.
+    if index > 0, stops[index - 1].step == step {
+      remark.sequence = stops[index - 1].sequence
+      remark.newView = stops[index - 1].newView
+    }
+    stops.insert(remark, at: index)
   }
 }

@@ -10,6 +10,9 @@ extension Model {
   mutating func applyLessonDisplaySettings() {
     guard let lesson, let stopIndex = latestStopIndex else { return }
     let requestedDisplay = lesson.displaySettingsByStop[stopIndex]
+    leaveScreenOfStop()
+    if let isBigMode = requestedDisplay.isBigMode { display.wantsBigMode = isBigMode }
+    if let screen = requestedDisplay.screen { return showForOneStop(screen) }
     cursor.sequence = nil
     cursor.showsReplicaFacts = false
     if let replica = requestedDisplay.selectedReplica { cursor.select(replica) }
@@ -24,30 +27,29 @@ extension Model {
     {
       cursor.select(first)
     }
-    actionLog.replicaBeforeSelecting = replica
-    if let isBigMode = requestedDisplay.isBigMode { display.wantsBigMode = isBigMode }
+    replicaBeforeSelecting = replica
     if let tabSelection = requestedDisplay.tabSelection { show(tabSelection) }
     // Scroll the Rules tab to any rule that the lesson highlights.
     for case .rule(let rule) in requestedDisplay.highlights { show(rule) }
   }
 
-  /// What `show` needs in order to bring back the present tab; the Start tab has no such line.
-  var shownTab: TabSelection {
-    switch tab {
-    case .network: return .network
-    case .diagram: return .diagram
-    case .ladder: return .ladder
-    case .timeline: return .timeline
-    case .compare: return .compare
-    case .quorums: return .quorums(cursor.sequence)
-    case .viewChange: return .viewChange(tabs[ViewChangeTab.self].view)
-    case .rules: return .rules(tabs[RulesTab.self].selectedRule(in: Scene(self)))
-    case .message:
-      let shown: Envelope? = world.inFlight.first { $0.id == tabs[MessageTab.self].messageID }
-      return .message(
-        shown.map { MessageReference.number($0.id).replacingIDWithDescription(in: world) })
-    default: return .cluster
-    }
+  private mutating func showForOneStop(_ screen: ShownScreen) {
+    display.flagsOfUser = display.pictureFlags
+    show(screen)
+    // Letters must stay shortcuts, and Space must lead on.
+    if tab == .rules { tabs[RulesTab.self].isSearchable = false }
+    replicaBeforeSelecting = replica
+  }
+
+  /// Takes back what the `screen` line of another stop has chosen.
+  private mutating func leaveScreenOfStop() {
+    presentation.restoredScreen = nil
+    guard let flags = display.flagsOfUser.take() else { return }
+    tabs[tab].clearSelection()
+    if tab == .ladder { tabs[LadderTab.self].rowLoader.filter = LadderFilter() }
+    cursor = ScreenSelection(tab: comparesProtocols ? .compare : .cluster)
+    display.isZoomed = false
+    display.pictureFlags = flags
   }
 
   mutating func show(_ tabSelection: TabSelection) {

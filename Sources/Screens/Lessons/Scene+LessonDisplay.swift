@@ -7,11 +7,10 @@ internal import Simulation
 
 /// What a lesson adds to the screen, and what it leaves out.
 extension Scene {
-  /// Whether a scenario with text is open, whose layout may change from stop to stop.
-  var isInLesson: Bool { lesson?.hasText == true || !pointedItems.isEmpty }
-
-  /// Nil unless the open file is a lesson.
-  var lessonPreview: LessonPreview? { lesson?.isTaught == true ? lesson?.preview.value : nil }
+  /// Nil unless the open file is a lesson, and for a screen that was noted without regard to its other stops.
+  var lessonPreview: LessonPreview? {
+    lesson?.isTaught == true && screenOfStop == nil ? lesson?.preview.value : nil
+  }
 
   /// Whether the lesson's title stands in the place of the picture, because nothing has happened yet.
   var showsTitle: Bool {

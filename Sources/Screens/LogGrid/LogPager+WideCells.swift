@@ -12,9 +12,9 @@ extension LogPager {
 
   /// Nil under traffic, or if too many sequence numbers are in use.
   ///
-  /// A lesson counts those of all its stops, so that the columns are the same at each.
+  /// A lesson counts those of all its stops, so that the columns are the same at each of its own.
   var pageOfWideCells: LogPage? {
-    let preview = scene.lessonPreview
+    let preview = scene.isFollowingScript ? scene.lessonPreview : nil
     guard world.loadInterval == nil, preview?.hasTraffic != true else { return nil }
     let count = max(scene.logGrid.lastUsed.number, followed, preview?.lastSequence.number ?? 1)
     guard count < width / 4 else { return nil }

@@ -108,7 +108,7 @@ struct LogPager: Drawing {
   /// The longest page that fits, and that has the chosen sequence number or the cluster's work.
   private var pageWithCurrentWork: LogPage {
     let isSingledOut =
-      scene.chosenSequence != nil || scene.openOutcome != nil && world.loadInterval != nil
+      scene.chosenSequence != nil || scene.isAtOutcome && world.loadInterval != nil
     let anchor: Int = (isSingledOut ? scene.focusedSequence : scene.logGrid.front).number
     func page(count: Int) -> LogPage {
       // Long pages overlap by one, so that the latest executed entry stays in sight.

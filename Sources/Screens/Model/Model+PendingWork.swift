@@ -25,6 +25,7 @@ extension Model {
 
   /// Makes `work` the pending work and starts to run it.
   mutating func begin(_ work: PendingWork) throws(InputRefusal) {
+    if try staysAtStep(work) { return }
     workQueue.currentWork = work
     try startPendingWork()
   }
@@ -57,10 +58,17 @@ extension Model {
   ///
   /// Use this method for quick operations, such as a crash or a jump to a step.
   mutating func runToCompletion(_ work: PendingWork) throws(InputRefusal) {
+    if try staysAtStep(work) { return }
     if work.pausesRun { isRunning = false }
     var work = work
     var remainingSteps: Int = .max
     while try !run(&work, for: &remainingSteps) {}
+  }
+
+  /// Returns whether the work only leads to another note of this step, which is then shown.
+  private mutating func staysAtStep(_ work: PendingWork) throws(InputRefusal) -> Bool {
+    guard case .historyNavigation(let command) = work.origin else { return false }
+    return try visitNoteOfSameStep(for: command)
   }
 
   /// Continues the pending work for roughly `steps` steps.
@@ -95,7 +103,9 @@ extension Model {
   private mutating func handleCompletion(_ work: PendingWork) throws(InputRefusal) {
     switch work.origin {
     case .command(_, let started): completeWork(of: started)
-    case .historyNavigation(let command): reportHistoryCommand(command, work)
+    case .historyNavigation(let command):
+      reportHistoryCommand(command, work)
+      try arriveAtNote(by: command)
     case .runToBreakpoint: reportBreakpoint()
     case .lesson(let lessonSegment):
       if history.branches.count < work.start.branchCount {
@@ -166,8 +176,8 @@ extension Model {
     return effect
   }
 
-  /// Handles input during long work: Esc and Ctrl-C interrupt it, and most other input is
-  /// discarded.
+  /// Handles input during long work: Esc and Ctrl-C interrupt it, text waits for its end, and other
+  /// keys are discarded.
   ///
   /// Returns nil for input that must be handled as usual, such as a resize or a request to quit.
   mutating func handleInputWhileBusy(_ input: Input) -> UpdateEffect? {
@@ -178,7 +188,8 @@ extension Model {
     case .key(let key) where startsOverAnywhere(key):
       stopWorking()
       return nil
-    case .key, .mouse, .paste, .tick: break
+    case .key, .paste: keepIfText(input)
+    case .mouse, .tick: break
     }
     return UpdateEffect.none
   }
@@ -191,6 +202,7 @@ extension Model {
       notice = Notice(stop(work))
     }
     cancelPastedLines()
+    workQueue.typedAhead.discardEnteredCommands()
   }
 
   /// Interrupts the work, and returns a message that says where it stopped.

@@ -19,7 +19,8 @@ extension Model {
     model.workQueue = WorkQueue(
       runsWorkInSlices: workQueue.runsWorkInSlices,
       isInterruptRequested: workQueue.isInterruptRequested, reportStep: workQueue.reportStep,
-      pastedLines: workQueue.pastedLines, completedStepCount: workQueue.completedStepCount)
+      pastedLines: workQueue.pastedLines, completedStepCount: workQueue.completedStepCount,
+      typedAhead: workQueue.typedAhead)
     self = model
     refreshDiagnoses()
   }

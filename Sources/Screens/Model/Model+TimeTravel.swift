@@ -7,7 +7,7 @@ internal import Simulation
 
 /// Moves forwards and backwards through the history.
 extension Model {
-  /// Performs a command that navigates or annotates the history, such as `back` or `note`.
+  /// Performs a command that navigates or annotates the history, such as `back` or `name`.
   mutating func performHistoryCommand(_ command: TimeCommand) throws(InputRefusal) {
     try runToCompletion(PendingWork(command, in: history))
   }
@@ -24,13 +24,10 @@ extension Model {
       teachingAids.lesson?.updateBranchIndices(work.start.branchNames, toMatch: history)
       tabs[TimelineTab.self].updateBranchIndices(work.start.branchNames, toMatch: history)
     }
-    if case .note(let text) = command, let note = work.start.note, !text.isEmpty {
-      notice = Notice("replaced the note \"\(note.text)\"", .lasting)
-    } else if let text = confirmation(command) {
-      notice = Notice(text)
+    if let text = confirmation(command) { notice = Notice(text) }
+    if case .forget(let name) = command {
+      recordDeletion(ofBranch: name, from: work.earlierBranches)
     }
-    if case .note = command { listNote(replacing: work.start.note) }
-    recordRemovalOfNotes(by: command, work)
     reportBreakpoint()
   }
 
@@ -38,7 +35,6 @@ extension Model {
   /// command has none.
   private func confirmation(_ command: TimeCommand) -> String? {
     switch command {
-    case .note(let text): text.isEmpty ? "removed the note at step \(history.step)" : nil
     case .name(let name): "this branch is now called \(name)"
     case .breakAt(let condition): "breakpoint set: \(condition.text)"
     case .breakOff(let condition):
@@ -47,7 +43,7 @@ extension Model {
     case .watchOff(let watchExpression):
       "stopped watching \(watchExpression?.text ?? "all values")"
     case .forget(let name): "deleted branch \(name) and all branches that started from it"
-    case .forward, .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime: nil
+    case .forward, .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime, .note: nil
     }
   }
 

@@ -80,25 +80,35 @@ extension Model {
     if selectedInFlightMessage == nil { cursor.focus = .replicas }
     if !showsClients { cursor.client = nil }
     refreshPlaybackAnimation()
-    updateTabs { model, context in
-      for tab in Tab.allCases { model.tabs[tab].refresh(&context) }
-    }
+    refreshTabs()
     advanceTourIfStepDone()
     refreshLesson()
     refreshPresentation()
-    historyCache.messages.keptStep = openOutcome?.shown.outcome.subject?.sendStep
+    historyCache.messages.keptStep =
+      openOutcome?.shown.outcome.subject?.sendStep ?? restoredScreen?.keptStep
     historyCache.messages.update(from: history)
     refreshBookmark()
     refreshHeadline()
     if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
     refreshDiagnoses()
     refreshRunText()
+    let showsQuorums: Bool =
+      currentLessonDisplay.highlights.contains(.cluster(.overlap))
+      || restoredScreen?.sequenceOfQuorums != nil
     let requiredHistoryData: [HistoryLookup] =
       [.watchedValues] + tabs[tab].requiredHistoryData
       + (window?.requiredHistoryData(in: Scene(self)) ?? [])
-      + (currentLessonDisplay.highlights.contains(.cluster(.overlap)) ? [.votes] : [])
+      + (showsQuorums ? [.votes] : [])
     for lookup in requiredHistoryData { historyCache.continueScan(lookup, in: history) }
     refreshDiagram()
+    if restoreSelectionOfTab() { refreshTabs() }
+    refreshScreenOfNotes()
+  }
+
+  private mutating func refreshTabs() {
+    updateTabs { model, context in
+      for tab in Tab.allCases { model.tabs[tab].refresh(&context) }
+    }
   }
 
   /// Caches the simulation state from one step earlier.

@@ -70,6 +70,14 @@ extension Model {
     prompt.isExample = true
   }
 
+  /// Pauses, and opens the prompt with a command that the program suggests, and with its reason.
+  package mutating func suggest(_ command: String, because reason: String) {
+    isRunning = false
+    notice = nil
+    openPrompt(example: command)
+    prompt.reason = reason
+  }
+
   mutating func openActionsMenu() throws(InputRefusal) {
     let menu: ActionsMenu = ActionsMenu(self)
     guard !menu.availableActions(in: world).isEmpty else {

@@ -22,7 +22,11 @@ package struct Model: SharedState, Sendable {
   package var scenarioLibrary: ScenarioLibrary = ScenarioLibrary()
   /// The cached results of scanning the history.
   @CopyOnWrite package internal(set) var historyCache: HistoryLookupCache = HistoryLookupCache()
-  @CopyOnWrite var actionLog: ActionLog = ActionLog()
+  @CopyOnWrite var actionLog: ActionLog<UndoableScreen> = ActionLog()
+  /// The removals of notes that undo can still reverse.
+  var noteRemovals: [NoteRemoval] = []
+  /// The replica that was selected after the latest action, undo or stop of a lesson.
+  var replicaBeforeSelecting: ReplicaID = ReplicaID(0)
   package var workQueue: WorkQueue = WorkQueue()
   var tabs: Tabs = Tabs()
   private(set) var overlay: Overlay?
@@ -57,8 +61,16 @@ package struct Model: SharedState, Sendable {
   ///
   /// An open outcome takes keys as they do, so it closes, unless the window shows its evidence.
   mutating func setOverlay(_ newOverlay: Overlay?) {
+    if case .prompt = newOverlay {
+      prompt.coversOutcome = presentation.isOutcomeOpen || isPromptOpen && prompt.coversOutcome
+    }
     overlay = newOverlay
     if !(window is EvidenceWindow) { presentation.closeOutcome() }
+  }
+
+  /// Closes the prompt, and leaves open the outcome that a note is about.
+  mutating func closePromptAboveOutcome() {
+    if isPromptOpen { overlay = nil }
   }
 
   /// Closes the window with an outcome's evidence, and leaves the outcome as it is.

@@ -23,7 +23,7 @@ struct PendingWork: Sendable {
   /// Whether the command was typed at the `:` prompt, where any error is then shown.
   var wasTypedAtPrompt = false
   let start: WorkStart
-  /// The branches before a `note` or `forget` command, from which undo can restore notes.
+  /// The branches before a `forget` command, from which undo can restore notes.
   private(set) var earlierBranches: [Branch] = []
 
   /// Whether the work moves through time; a fault, a repair or a request leaves a run running.
@@ -45,10 +45,7 @@ struct PendingWork: Sendable {
 
   init(_ command: TimeCommand, in history: History) {
     self.init(.historyNavigation(command), ResumableOperation(command), in: history)
-    switch command {
-    case .note, .forget: earlierBranches = history.branches
-    default: break
-    }
+    if case .forget = command { earlierBranches = history.branches }
   }
 }
 
@@ -60,15 +57,12 @@ struct WorkStart: Sendable {
   /// Whether the user had gone back to an earlier step.
   let isInPast: Bool
   let branchNames: [String]
-  /// The user's note at `step`, which a `note` command may overwrite.
-  let note: Note?
 
   init(_ history: History) {
     step = history.step
     stepCount = history.stepCount
     isInPast = history.step < history.end
     branchNames = history.branches.map(\.name)
-    note = history.wholeNote(at: history.step)
   }
 
   var branchCount: Int { branchNames.count }

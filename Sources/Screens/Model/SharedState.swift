@@ -39,11 +39,8 @@ extension SharedState {
   /// The value is nil for a command from a lesson's script, and while a screen recording is being
   /// exported.
   var upcomingCommand: Command? {
-    guard let command = history.nextCommand, !display.isForRecording, presentation.answer == nil
+    guard let command = history.upcomingCommand, !display.isForRecording, presentation.answer == nil
     else { return nil }
-    // Ignore a request at step 0, because the program sends one automatically when a simulation
-    // starts.
-    if history.step == 0, case .request = command { return nil }
     return isBeforeLessonStop ? nil : command
   }
 

@@ -18,22 +18,8 @@ extension Model {
         client.map { "\($0) had no request waiting, and has sent one" }
         ?? "no request was waiting, so a client has sent one"
     }
-    if var question = currentQuestion {
-      question.isAnswered = true
-      question.isTakenBackWhole = true
-      history.store(question)
-    }
+    if let currentQuestion { history.markAsAnswered(currentQuestion) }
     return remark
-  }
-
-  /// A task's last goal can come after the cluster has settled or stalled, where an outcome would stop.
-  mutating func runToSolutionOfTask() {
-    guard let gradedAttempt else { return }
-    let score = Score(of: gradedAttempt, onBranchOf: history)
-    let extendsBranch: Bool =
-      score.history.branch == history.branch && score.history.step > history.end
-    guard score.attempt.isSolved, extendsBranch else { return }
-    history = score.history
   }
 
   /// The attempt at the open exercise; nil if none is open, or it has no goal.

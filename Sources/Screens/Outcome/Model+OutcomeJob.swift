@@ -21,7 +21,9 @@ extension Model {
       throw InputRefusal("nothing has happened yet; \(hint(.nextLessonStop))")
     }
     let remark = try prepareOutcome()
-    if case .show = purpose, !ignoresLaterCommands { runToSolutionOfTask() }
+    if case .show = purpose, !ignoresLaterCommands, let gradedAttempt {
+      history.runToSolution(of: gradedAttempt)
+    }
     do throws(CommandError) {
       let fork: OutcomeJob.Fork? = ignoresLaterCommands ? try history.forkBeforeNextCommand() : nil
       let trial: OutcomeTrial = OutcomeTrial(

@@ -7,10 +7,11 @@ struct OpenOutcome: Sendable {
   /// Whether the user has swapped the two quorums with the tab's picture.
   let isSwapped: Bool
 
-  /// The keys for the stops of its answer, for its picture and for its evidence act on the outcome.
+  /// The keys for the stops of its answer, for its picture, for its evidence and for a note act on the outcome.
   static func staysOpen(for action: Action) -> Bool {
     switch action {
-    case .continueOrPause, .pageUpOrDown, .goBackInLesson, .explainProgress, .enterBigMode,
+    case .addNote, .continueOrPause, .pageUpOrDown, .goBackInLesson, .explainProgress,
+      .enterBigMode,
       .leaveBigMode, .listTurningPoints, .swapQuorums, .onTab(ClusterAction.swapDiagram):
       true
     default: action.isGlobal

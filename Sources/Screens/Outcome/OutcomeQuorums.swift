@@ -1,7 +1,9 @@
 internal import Cells
 internal import Evidence
+internal import PBFT
+internal import Simulation
 
-/// The two quorums that explain the open outcome, in the place of the tab's picture.
+/// The two quorums that explain the open outcome or that a restored screen has, in the place of the tab's picture.
 ///
 /// On the Cluster tab, the logs stay above them.
 struct OutcomeQuorums: Drawing {
@@ -16,7 +18,9 @@ struct OutcomeQuorums: Drawing {
 
   /// Fails if no quorums explain the outcome, or if they do not fit into `region`.
   init?(_ scene: Scene, in region: Region) {
-    guard let overlap = scene.openOutcome?.shown.overlap else { return nil }
+    guard let overlap = scene.openOutcome?.shown.overlap ?? scene.restoredQuorums else {
+      return nil
+    }
     self.scene = scene
     var area: Region = region
     if scene.tab == .cluster, scene.display.isLarge {
@@ -43,12 +47,7 @@ struct OutcomeQuorums: Drawing {
     return nil
   }
 
-  /// The quorums come first where they replace the diagram, and elsewhere on request.
-  var isShown: Bool {
-    let replacesDiagram: Bool = scene.tab == .cluster || scene.tab == .diagram
-    let isSwapped: Bool = scene.openOutcome?.isSwapped ?? false
-    return replacesDiagram != isSwapped
-  }
+  var isShown: Bool { scene.prefersQuorumsToTab }
 
   /// Returns the parts that replace those of the tab.
   func partsIfShown(_ body: BodyLayout) -> [ScreenPart]? {
@@ -70,5 +69,32 @@ struct OutcomeQuorums: Drawing {
         scene.putLines(&$0, lines, in: region.centred(size))
       }
     ]
+  }
+}
+
+extension Scene {
+  /// The quorums of an outcome come first where they replace the diagram, and elsewhere on request.
+  fileprivate var prefersQuorumsToTab: Bool {
+    guard let openOutcome else { return true }
+    return (tab == .cluster || tab == .diagram) != openOutcome.isSwapped
+  }
+
+  var restoredQuorums: QuorumOverlap? {
+    guard let restoredScreen, let n = restoredScreen.sequenceOfQuorums else { return nil }
+    let isOfProposals: Bool = restoredScreen.screen.flags.contains(.proposals)
+    var overlap: QuorumOverlap? = overlaps(at: n).first {
+      ($0.subject == .conflictingProposals) == isOfProposals
+    }
+    // An outcome's picture does not name them either.
+    overlap?.disabledRules = []
+    return overlap
+  }
+
+  /// The open outcome's quorums, if they stand in the place of the tab's picture.
+  var quorumsInPlaceOfTab: QuorumOverlap? {
+    guard let overlap = openOutcome?.shown.overlap, prefersQuorumsToTab else { return nil }
+    let fits: Bool =
+      display.isPlainMode || OutcomeQuorums(self, in: BodyLayout(self).tabContent) != nil
+    return fits ? overlap : nil
   }
 }

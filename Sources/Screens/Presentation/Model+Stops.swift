@@ -78,7 +78,7 @@ extension Model {
     // An answer has no stops while the cluster runs through it.
     if presentation.answer != nil { return try moveToStopOrStep(isForwards: false) }
     if let activeFilter, activeFilter.isEmpty { throw InputRefusal(Self.emptySearchReason) }
-    if case .nextCommand? = undoTarget { return try undo() }
+    if case .commands(.nextCommand)? = undoTarget { return try undo() }
     try listFaults()
     return .none
   }

@@ -1,4 +1,5 @@
 internal import Evidence
+internal import Scenarios
 internal import Simulation
 
 /// What is presented beside the picture: a round, an outcome, an answer or a lesson's stop.
@@ -28,6 +29,9 @@ package struct Presentation: Sendable {
   @CopyOnWrite private(set) var outcome: ShownOutcome?
   /// The answer of the lesson's stop that was visited last, to which a digression returns.
   @CopyOnWrite private(set) var lessonAnswer: PlayedAnswer?
+  /// The index of the note that the user last went to, among those of its step.
+  private var latestNote: (index: Int, position: HistoryPosition)?
+  @CopyOnWrite var restoredScreen: RestoredScreen?
   /// The index of the lesson's stop that was visited last; several stops may share a step.
   private(set) var visitedStop: Int?
   /// The page that is shown of a stop that is too long for its panel, from 0.
@@ -40,6 +44,8 @@ package struct Presentation: Sendable {
   /// Forgets the round, the outcome and the answer if the user has moved away from them.
   mutating func follow(_ history: History) {
     if round(in: history) == nil { hideRound() }
+    if let restoredScreen, restoredScreen.position != history.position { self.restoredScreen = nil }
+    if visitedNote(in: history) == nil { latestNote = nil }
     if let outcome, !outcome.isCurrent(in: history) { forgetOutcome() }
     if let answer, !answer.includesPosition(of: history) { mode = isOutcomeOpen ? .outcome : .run }
   }
@@ -57,6 +63,16 @@ package struct Presentation: Sendable {
   }
 
   mutating func hideRound() { latestRound = nil }
+
+  // MARK: A note
+
+  func visitedNote(in history: History) -> Int? {
+    latestNote.flatMap { $0.position == history.position ? $0.index : nil }
+  }
+
+  mutating func visitNote(at index: Int, in history: History) {
+    latestNote = (index, history.position)
+  }
 
   // MARK: An outcome
 
@@ -77,14 +93,20 @@ package struct Presentation: Sendable {
     mode = .outcome
     outcome = reached
     swapsQuorums = false
+    restoredScreen = nil
     hideRound()
   }
 
   /// Opens the outcome of the current step again, if there is one.
   mutating func reopenOutcome() {
+    uncoverOutcome()
+    swapsQuorums = false
+  }
+
+  /// Opens the outcome as it was before the prompt closed it.
+  mutating func uncoverOutcome() {
     guard outcome != nil else { return }
     mode = answerSource.map(Mode.outcomeOfAnswer) ?? .outcome
-    swapsQuorums = false
   }
 
   mutating func addCauses(_ causes: OutcomeCauses) { outcome?.add(causes) }

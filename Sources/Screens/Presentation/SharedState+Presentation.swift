@@ -1,3 +1,4 @@
+internal import PBFT
 package import Scenarios
 internal import Simulation
 
@@ -17,7 +18,18 @@ extension SharedState {
     guard let stops = lesson?.reachedStops else { return nil }
     if let currentLessonAnswer { return currentLessonAnswer.lessonStop }
     let history = history
-    var passed = stops.indices.filter {
+    let candidates: [Int]
+    if lesson?.areStopsInOrder ?? false {
+      // A recording can have thousands of stops.
+      let end: Int = stops.partitionPoint { $0.step > history.step }
+      let latest: Int? = (0..<end).last { stops[$0].isOnCurrentBranch(of: history) }
+      candidates = [presentation.visitedStop, latest].compactMap(\.self).filter {
+        (0..<end).contains($0)
+      }
+    } else {
+      candidates = Array(stops.indices)
+    }
+    var passed = candidates.filter {
       stops[$0].step <= history.step && stops[$0].isOnCurrentBranch(of: history)
     }
     // A lesson that goes back in time has several stops at a step, and later steps at earlier stops.

@@ -99,16 +99,7 @@ extension Model {
   /// Shows the result of `retract`: a new history branch that replays the run with one command left
   /// out.
   private mutating func show(_ retraction: SearchCommandRunner.Retraction, on newHistory: History) {
-    let fork = retraction.forkStep
-    let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (
-      world.now, history.step == history.end, history.step <= fork
-    )
-    history = newHistory
-    // If the user had rewound, stay near the same simulated time. Go at least one step past the
-    // fork, because the two branches are identical up to there.
-    if !isAtEnd {
-      history.seek(max(isBeforeFork ? 0 : history.latestStep(notAfter: now), fork + 1))
-    }
+    history.go(toReplay: newHistory, forkedAt: retraction.forkStep)
     var clauses = ["took back \(quotedDescription(of: retraction.omittedCommands))"]
     let hasSkipped = !retraction.skippedCommands.isEmpty
     if hasSkipped {

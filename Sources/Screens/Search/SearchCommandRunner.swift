@@ -150,10 +150,7 @@ struct SearchCommandRunner: Sendable {
       omittedCommands: replay.omittedCommands, skippedCommands: replay.skippedCommands,
       forkStep: replay.forkStep)
     stage = .buildingBranch(
-      BranchBuilder(
-        replay.commands, named: .without(replay.omittedCommands[0]),
-        from: replay.forkStep,
-        of: history),
+      replay.branchBuilder(for: history),
       Report(summary: "replayed the run without the command", retraction: retraction))
   }
 

@@ -21,7 +21,7 @@ extension Model {
   /// The data needed to draw each protocol's simulation, in the order of ``comparedHistories``.
   var scenesPerProtocol: [Scene] {
     var model: Model = self
-    (model.cursor.tab, model.cursor.sequence) = (.cluster, nil)
+    model.cursor.tab = .cluster
     return comparesProtocols
       ? CompareDrawing(scene: Scene(model), tab: tabs[CompareTab.self]).comparedScenes
       : [Scene(model)]
@@ -43,13 +43,16 @@ extension Model {
     if comparesProtocols { update(CompareTab.self) { $0.synchronise(with: $1.scene) } }
   }
 
+  /// Adds the messages up to the current step, which every summary would otherwise collect anew.
+  package mutating func updateMessageLog() { historyCache.messages.update(from: history) }
+
   /// Moves to a point in the history and draws the screen.
   ///
   /// `lessonStopIndex`, if given, identifies a point where the lesson waits for the user. The
-  /// screen then shows the tab that the lesson selects there.
-  package mutating func screenshot(at moment: Moment, stopIndex lessonStopIndex: Int?, size: Size)
-    -> CellBuffer
-  {
+  /// screen then shows the tab that the lesson selects there. With a note, it shows that note's screen.
+  package mutating func screenshot(
+    at moment: Moment, stopIndex lessonStopIndex: Int?, note: Note? = nil, size: Size
+  ) -> CellBuffer {
     seek(Moment(branch: moment.branch, step: max(moment.step - 1, 0)))
     let previousWorld: World = world
     seek(moment)
@@ -61,6 +64,15 @@ extension Model {
       presentation.visitStop(lessonStopIndex)
       applyLessonDisplaySettings()
     }
+    guard let screen = note?.screen, !screen.isScripted else { return finishedScreen(size) }
+    // The steps after the note do not keep its screen.
+    var copy: Model = self
+    copy.presentation.leaveScript()
+    copy.show(screen.picture)
+    return copy.finishedScreen(size)
+  }
+
+  private mutating func finishedScreen(_ size: Size) -> CellBuffer {
     _ = update(.resize(size))
     finishHistoryScans()
     notice = nil
@@ -74,16 +86,11 @@ extension Model {
       return StopPictureDrawing(scene: Scene(self), picture: picture).summary
     }
     switch settings?.tabSelection {
-    case _ where settings?.highlights.contains(.cluster(.overlap)) == true: seek(moment)
+    case _ where settings?.highlights.contains(.cluster(.overlap)) == true: break
     case nil, .cluster, .network, .diagram, .ladder, .compare: return nil
-    default: seek(moment)
+    default: break
     }
-    // The selection of an earlier stop must not decide what this one shows.
-    (cursor, tabs[MessageTab.self]) = (ScreenSelection(), MessageTab())
-    presentation.visitStop(stopIndex)
-    applyLessonDisplaySettings()
-    _ = update(.resize(minimumScreenSize))
-    finishHistoryScans()
+    showForExport(stopIndex, at: moment)
     let scene: Scene = Scene(self, highlightsSelectedReplica: false)
     var summary: TabSummary? = scene.pointedOverlap?.summary ?? tabs[tab].summary(in: scene)
     // The notes could give away the answer to an open question.
@@ -91,6 +98,19 @@ extension Model {
       summary?.notes.removeAll { !$0.contains(where: \.style.isHighlighted) }
     }
     return summary
+  }
+
+  /// Goes to a lesson's stop, and prepares its tab.
+  mutating func showForExport(_ stopIndex: Int, at moment: Moment) {
+    seek(moment)
+    // The selection of an earlier stop must not decide what this one shows.
+    cursor = ScreenSelection()
+    tabs[MessageTab.self] = MessageTab()
+    teachingAids.exportedLessonDisplay = nil
+    presentation.visitStop(stopIndex)
+    applyLessonDisplaySettings()
+    _ = update(.resize(minimumScreenSize))
+    finishHistoryScans()
   }
 
   /// Applies a lesson stop's display settings to the summaries, and its highlights if `isAtStop`.

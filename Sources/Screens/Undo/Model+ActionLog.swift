@@ -1,11 +1,25 @@
+internal import PBFT
+internal import Scenarios
+
+/// What undo and redo restore besides the step.
+struct UndoableScreen: Sendable {
+  let cursor: ScreenSelection
+  /// The state of the current tab, if it holds a selection that commands act on.
+  let tabState: (any TabDefinition)?
+  let isZoomed: Bool
+  /// The replica that was selected before the user chose the action's target.
+  let replicaBeforeSelecting: ReplicaID
+}
+
 /// Records what each input has done, for undo.
 extension Model {
-  var undoableState: UndoableState {
+  var undoableState: ActionLog<UndoableScreen>.State {
     // These tabs hold indices of branches or large caches, and keep their selection themselves.
     let keepsOwnState: Bool = [.timeline, .compare, .ladder].contains(tab)
-    return UndoableState(
-      position: history.position, cursor: cursor, tabState: keepsOwnState ? nil : tabs[tab],
-      isZoomed: display.isZoomed)
+    let screen: UndoableScreen = UndoableScreen(
+      cursor: cursor, tabState: keepsOwnState ? nil : tabs[tab], isZoomed: display.isZoomed,
+      replicaBeforeSelecting: replicaBeforeSelecting)
+    return ActionLog.State(history.position, screen: screen)
   }
 
   /// Notes that the current input has changed the simulation.
@@ -14,17 +28,13 @@ extension Model {
     playback.hasOwnWork = true
   }
 
-  /// Records the action or the undo that has just finished, and forgets undos that the user has left.
+  /// Records the action or the undo that has just finished, and offers to reverse an undo.
   mutating func refreshActionLog() {
     guard !isWorking else { return }
-    recordActivity()
-    actionLog.stateBeforeInput = nil
-    if let undo = actionLog.undos.last, undo.position != history.position { actionLog.undos = [] }
-  }
-
-  mutating func recordActivity() {
-    guard let activity = actionLog.activity.take() else { return }
-    if activity == .undo { finishUndo() } else { actionLog.addEntry(for: activity, in: history) }
-    actionLog.replicaBeforeSelecting = replica
+    if actionLog.activity != nil { replicaBeforeSelecting = replica }
+    if actionLog.recordActivity(in: history) {
+      notice = notice.map { Notice("\($0.text); \(hint(.redo))", $0.kind) }
+    }
+    actionLog.endInput(in: history)
   }
 }

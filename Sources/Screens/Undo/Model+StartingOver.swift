@@ -1,5 +1,6 @@
 internal import Cells
 internal import Questions
+internal import Scenarios
 package import Simulation
 
 /// Starts over, and moves between this session and the ones that the program still holds.
@@ -37,8 +38,7 @@ extension Model {
 
   package mutating func returnToEarlierSession(_ earlier: Model, remark: String) {
     switchToSession(earlier)
-    actionLog.undos.append(
-      ActionLog.Undo(position: history.position, undoneState: nil, newBranchName: nil))
+    actionLog.undos.append(ActionLog.Undo(to: history.position, from: nil))
     let redo: String = display.isPlainMode ? "`redo`" : keys.typing("redo")
     showNotice("this is the earlier session again; type \(redo) for the later one\(remark)")
   }

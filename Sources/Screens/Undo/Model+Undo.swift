@@ -1,6 +1,8 @@
 internal import Explanations
 internal import Language
+internal import PBFT
 internal import Questions
+internal import Scenarios
 internal import Search
 internal import Simulation
 
@@ -12,10 +14,8 @@ extension Model {
     }
     beginUndo()
     switch target {
-    case .nextCommand: try beginSearch(.replayWithoutCommand(step: nil))
-    case .action(let entry): try undo(entry, upTo: entry.lastStep)
-    case .commands(let start): try undoCommands(after: start, upTo: history.step)
-    case .answeredQuestion(let question): try undo(question)
+    case .commands(.nextCommand): try beginSearch(.replayWithoutCommand(step: nil))
+    case .commands(.steps(let steps)): try undo(steps)
     case .notes(let removal): try restoreNotes(removal)
     case .session: return .returnToEarlierSession
     }
@@ -28,60 +28,27 @@ extension Model {
     return "there is nothing to undo" + (isTask ? "; the faults belong to the exercise" : "")
   }
 
-  /// The next question should not inherit the replica that the user selected for this one.
-  private mutating func undo(_ question: AskedQuestion) throws(InputRefusal) {
-    guard let entry = actionLog.entry(startingAfter: question.followUpStart, in: history) else {
-      try undoCommands(after: question.followUpStart, upTo: question.end)
-      return selectReplica(question.replica)
+  private mutating func undo(_ steps: ActionLog<UndoableScreen>.Steps) throws(InputRefusal) {
+    var name: String = self.name(of: steps)
+    let branchCount: Int = history.branches.count
+    do throws(CommandError) { try actionLog.undo(steps, in: &history) } catch {
+      throw InputRefusal(error)
     }
-    try undo(entry, upTo: question.end)
-    if replica != entry.replicaBeforeSelecting { selectReplica(entry.replicaBeforeSelecting) }
-  }
-
-  private mutating func undo(_ entry: ActionLog.Entry, upTo end: Int) throws(InputRefusal) {
-    let start: Int = entry.firstStep.step - 1
-    let earlier: HistoryPosition = entry.before.position
-    // An action in the past has left a branch that does not contain it.
-    if let branch = history.index(ofBranchAt: earlier),
-      history.lastCommonStep(branch, history.branch) <= start, branch != history.branch
-    {
-      var name: String = self.name(ofCommandsAfter: start, upTo: end)
-      if case .action(let ownName?) = entry.activity { name = ownName }
-      history.go(to: branch, step: earlier.step)
-      notice = Notice("undid \(name)")
-    } else {
-      try undoCommands(after: start, upTo: end)
+    if history.branches.count == branchCount, case .action(let ownName?)? = steps.action?.activity {
+      name = ownName
     }
-    restoreScreen(entry.before)
-  }
-
-  /// Returns to a step, on a new branch that goes on without the commands after it.
-  private mutating func undoCommands(after start: Int, upTo end: Int) throws(InputRefusal) {
-    let name: String = name(ofCommandsAfter: start, upTo: end)
-    let first: Command? = userCommands(after: start, upTo: end).own.first
-    do throws(CommandError) {
-      history = try history.forked(
-        at: start, named: .without(first ?? .step))
-    } catch { throw InputRefusal(error) }
-    // The branch begins with a short wait, in which events of the same instant may have run.
-    if history.step > start + 1 { history.seek(start) }
     notice = Notice("undid \(name)")
+    let screenBefore: UndoableScreen? = steps.action?.before.screen
+    if let screenBefore { restore(screenBefore) }
+    guard let question = steps.answeredQuestion else { return }
+    // The next question should not inherit the replica that the user selected for this one.
+    let earlierReplica: ReplicaID = screenBefore?.replicaBeforeSelecting ?? question.replica
+    if screenBefore == nil || replica != earlierReplica { selectReplica(earlierReplica) }
   }
 
-  /// Returns the commands between two steps, apart from a set-up and from automatic requests.
-  private func userCommands(after start: Int, upTo end: Int) -> (own: [Command], hasSetUp: Bool) {
-    let setUp: [ClosedRange<Int>] = history.latestQuestion?.setUp ?? []
-    let all: [(step: Int, command: Command)] = history.recordedCommands(after: start, upTo: end)
-    let given: [(step: Int, command: Command)] = all.filter {
-      actionLog.entry(startingAfter: $0.step - 1, in: history)?.activity != .automaticRequest
-    }
-    let own: [Command] = given.filter { entry in !setUp.contains { $0.contains(entry.step) } }.map(
-      \.command)
-    return own.isEmpty ? (all.map(\.command), false) : (own, own.count < given.count)
-  }
-
-  private func name(ofCommandsAfter start: Int, upTo end: Int) -> String {
-    let (own, hasSetUp): ([Command], Bool) = userCommands(after: start, upTo: end)
+  private func name(of steps: ActionLog<UndoableScreen>.Steps) -> String {
+    let (start, end): (Int, Int) = (steps.start, steps.end)
+    let (own, hasSetUp): ([Command], Bool) = actionLog.userCommands(of: steps, in: history)
     let question: AskedQuestion? = history.latestQuestion.flatMap { $0.start == start ? $0 : nil }
     guard display.isPlainMode else {
       let parts = question.flatMap { $0.end <= end && !$0.parts.isEmpty ? $0.parts : nil }
@@ -100,10 +67,10 @@ extension Model {
     return "the question \"\(shortWords.escapingControlCharacters)\"" + setUp
   }
 
-  private mutating func restoreScreen(_ state: UndoableState) {
-    cursor = state.cursor
-    display.isZoomed = state.isZoomed
-    if let tabState = state.tabState { tabs[tab] = tabState }
+  private mutating func restore(_ screen: UndoableScreen) {
+    cursor = screen.cursor
+    display.isZoomed = screen.isZoomed
+    if let tabState = screen.tabState { tabs[tab] = tabState }
   }
 
   // MARK: Redo
@@ -112,48 +79,27 @@ extension Model {
   mutating func beginUndo() {
     isRunning = false
     if window?.showsCurrentStep != true { returnToTab() }
-    actionLog.activity = .undo
-    actionLog.stateBeforeInput = undoableState
-    actionLog.branchCountBeforeUndo = history.branches.count
-  }
-
-  /// Offers to redo, unless the undo has failed or was interrupted.
-  mutating func finishUndo() {
-    guard let undone = actionLog.stateBeforeInput, undone.position != history.position else {
-      return
-    }
-    let isOnNewBranch: Bool = history.branch >= actionLog.branchCountBeforeUndo
-    actionLog.undos.append(
-      ActionLog.Undo(
-        position: history.position, undoneState: undone,
-        newBranchName: isOnNewBranch ? history.branches[history.branch].name : nil))
-    notice = notice.map { Notice("\($0.text); \(hint(.redo))", $0.kind) }
+    actionLog.beginUndo(from: undoableState, in: history)
   }
 
   /// Whether `redo` would return to the session that the user has just left.
   package var canReturnToLaterSession: Bool { actionLog.undos.contains { $0.undoneState == nil } }
 
   mutating func redo() throws(InputRefusal) -> UpdateEffect {
-    // An undo on the same line, or among the same pasted lines, has not been recorded yet.
-    if actionLog.activity == .undo { recordActivity() }
-    guard let undo = actionLog.undos.last, undo.position == history.position else {
-      throw InputRefusal("there is no undo to reverse; `step` goes forward in time")
+    let undo: ActionLog<UndoableScreen>.Undo
+    do throws(CommandError) { undo = try actionLog.takeLatestUndo(in: history) } catch {
+      throw InputRefusal(error)
     }
-    actionLog.undos.removeLast()
     returnToTab()
     isRunning = false
     guard let state = undo.undoneState else { return .returnToLaterSession }
-    if let note = undo.undoneNote { try writeAgain(note) }
-    guard let branch = history.index(ofBranchAt: state.position) else {
-      throw InputRefusal("the branch with the undone command was deleted")
+    if let (old, new) = undo.undoneEdit { try replace(old, with: new) }
+    let deletion: TimeCommand?
+    do throws(CommandError) { deletion = try undo.reverse(in: &history) } catch {
+      throw InputRefusal(error)
     }
-    let leftBranch: Branch = history.branches[history.branch]
-    history.go(to: branch, step: state.position.step)
-    // The undo's own branch is of no further use, unless the user has named it or added a note.
-    if leftBranch.name == undo.newBranchName, leftBranch.notes.isEmpty {
-      try performHistoryCommand(.forget(leftBranch.name))
-    }
-    restoreScreen(state)
+    if let deletion { try performHistoryCommand(deletion) }
+    restore(state.screen)
     notice = Notice("the undo is reversed")
     return .none
   }

@@ -33,7 +33,7 @@ extension Model {
       playback.hasOwnWork = true
       cursor.select(replica)
       cursor.sequence = sequence
-      actionLog.replicaBeforeSelecting = replica
+      replicaBeforeSelecting = replica
     case .demo(_, let plan):
       // With the demo's commands recorded ahead, a step or the outcome replays them.
       skipToLastStop()

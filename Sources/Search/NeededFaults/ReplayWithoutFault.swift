@@ -52,6 +52,11 @@ package struct ReplayWithoutFault: Sendable {
     return commands
   }
 
+  /// Returns the builder that records the finished replay as a branch of the original history.
+  package func branchBuilder(for history: History) -> BranchBuilder {
+    BranchBuilder(commands, named: .without(omittedCommands[0]), from: forkStep, of: history)
+  }
+
   /// The commands that the replay skipped, because removing the fault made them invalid.
   package var skippedCommands: [Command] { replay?.skippedCommands ?? [] }
 
@@ -64,5 +69,17 @@ package struct ReplayWithoutFault: Sendable {
     }
     replay?.advance(bySteps: steps)
     return replay?.wasConditionMet != nil
+  }
+}
+
+extension History {
+  /// Goes to the branch that a replay without a fault has added; `replayed` is at that branch's end.
+  ///
+  /// If the user had rewound, this stays near the same simulated time. It goes at least one step past
+  /// the fork, because the two branches are identical up to there.
+  package mutating func go(toReplay replayed: History, forkedAt fork: Int) {
+    let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (world.now, step == end, step <= fork)
+    self = replayed
+    if !isAtEnd { seek(max(isBeforeFork ? 0 : latestStep(notAfter: now), fork + 1)) }
   }
 }

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Renaming, deleting and restoring branches, and editing notes and breakpoints.
+/// Renaming, deleting and restoring branches, and removing breakpoints.
 extension History {
   // MARK: Branches
 
@@ -73,47 +73,11 @@ extension History {
       try renameCurrentBranch(to: old.name, isDefault: old.hasDefaultName)
     }
     for question in old.questions { store(question) }
-    for oldNote in old.notes where note(at: oldNote.step) == nil {
+    for oldNote in old.notes where note(at: oldNote.step, on: oldNote.screen) == nil {
       seek(oldNote.step)
-      try setNote(oldNote.text)
-      setScreenOfNote(oldNote.screen)
+      try setNote(oldNote.text, on: oldNote.screen)
     }
     return branch
-  }
-
-  // MARK: Notes
-
-  /// Returns the note attached to a step of the current branch.
-  public func note(at step: Int) -> String? { wholeNote(at: step)?.text }
-
-  /// Returns the same note together with its screen.
-  package func wholeNote(at step: Int) -> Note? {
-    let notes: [Note] = branches[indexOfBranch(storing: step)].notes
-    let index: Int = notes.partitionPoint { $0.step >= step }
-    return index < notes.count && notes[index].step == step ? notes[index] : nil
-  }
-
-  /// Does nothing if the current step has no note.
-  package mutating func setScreenOfNote(_ screen: Note.Screen?) {
-    let owningBranch: Int = indexOfBranch(storing: step)
-    guard let index = branches[owningBranch].notes.firstIndex(where: { $0.step == step }) else {
-      return
-    }
-    branches[owningBranch].notes[index].screen = screen
-  }
-
-  mutating func setNote(_ text: String) throws(CommandError) {
-    guard text.utf8.count <= Note.maxTextLength else {
-      throw CommandError(
-        "a note of \(text.utf8.count) bytes is too long",
-        help: "the limit is \(Note.maxTextLength) bytes")
-    }
-    let owningBranch = indexOfBranch(storing: step)
-    let step = step
-    let start: Int = branches[owningBranch].notes.partitionPoint { $0.step >= step }
-    let end: Int = branches[owningBranch].notes.partitionPoint { $0.step > step }
-    branches[owningBranch].notes.replaceSubrange(
-      start..<end, with: text.isEmpty ? [] : [Note(step: step, text: text)])
   }
 
   // MARK: Breakpoints

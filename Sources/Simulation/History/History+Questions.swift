@@ -67,6 +67,14 @@ extension History {
     store(isRequestOrRepair || isSimultaneous ? last.followed(by: next) : next)
   }
 
+  /// Records that the user has asked for a question's outcome.
+  package mutating func markAsAnswered(_ question: AskedQuestion) {
+    var answered: AskedQuestion = question
+    answered.isAnswered = true
+    answered.isTakenBackWhole = true
+    store(answered)
+  }
+
   /// Stores a question of the current branch, in place of any that ends at the same step.
   package mutating func store(_ question: AskedQuestion) {
     var question: AskedQuestion = question

@@ -119,9 +119,9 @@ extension History {
       }
     }
     if let index = targets.firstIndex(of: .note) {
-      let notes = notes(along: path)
+      let noteSteps = notes(along: path).map(\.step).uniqued()
       counts[index] = (
-        notes.count { $0.step < step && $0.step > 0 }, notes.count { $0.step > step }
+        noteSteps.count { $0 < step && $0 > 0 }, noteSteps.count { $0 > step }
       )
     }
     return counts

@@ -32,6 +32,8 @@ public indirect enum TimeCommand: Hashable, Sendable {
   /// `name NAME`: renames the current branch.
   case name(String)
   /// `note "…"`: attaches a note to the current step; empty text removes the note.
+  ///
+  /// The notes that the user has written on the screens of that step stay.
   case note(String)
   /// `break CONDITION`: adds a breakpoint.
   ///

@@ -1,3 +1,4 @@
+internal import Language
 internal import Scenarios
 internal import Screens
 
@@ -8,10 +9,13 @@ extension EventLoop {
     journal?.lastWriteError ?? unwrittenJournals.first?.lastWriteError
   }
 
+  /// Whether the work is not autosaved, although the user has not turned that off.
+  var cannotAutosave: Bool { autosaveProblem != nil || lacksStateFolder }
+
   /// Autosaves new commands and the list of solved exercises, and shows a notice when autosave
   /// fails or recovers.
-  mutating func writeJournal() {
-    writeJournals(isLast: false)
+  mutating func writeJournal(isLast: Bool = false) {
+    writeJournals(isLast: isLast)
     if let problem = autosaveProblem, !hasReportedAutosaveFailure {
       model.showFileError("autosave is paused: \(problem)")
     } else if autosaveProblem == nil, hasReportedAutosaveFailure {
@@ -40,26 +44,11 @@ extension EventLoop {
     return journal.isFullySaved ? "; the previous session is saved (pbftscope resume --list)" : ""
   }
 
-  /// Autosaves the sessions for the last time, prunes the journals, and says on stderr where the work is.
-  ///
-  /// The message appears once the terminal has been restored.
-  mutating func autosaveBeforeExit() {
-    writeJournals(isLast: true)
-    autosaveFolder?.prune()
-    if let messageAtExit { StandardStreams.writeMessage("pbftscope: \(messageAtExit)") }
-  }
+  /// Syncs the journal to disk, which can wait until the user has seen the reply.
+  func syncJournal() { journal?.sync(isThrottled: model.tickInterval != nil) }
 
-  var messageAtExit: String? {
-    if let autosaveProblem { return "the latest steps were not autosaved: \(autosaveProblem)" }
-    guard let work = model.parts.unsavedWork, let path = journal?.pathInFolder else { return nil }
-    return """
-      your work is in a journal: \(work). To continue, run
-        \(resumeCommand(for: path))
-      There, `:export NAME.pbft` keeps it as a lecture.
-      """
-  }
-
-  private mutating func writeJournals(isLast: Bool) {
+  mutating func writeJournals(isLast: Bool) {
+    defer { model.scenarioLibrary.isAutosaveFailing = cannotAutosave }
     guard let journal else { return }
     // The user may have returned to a session that was left unwritten.
     unwrittenJournals.removeAll { $0 === journal }
@@ -68,6 +57,7 @@ extension EventLoop {
     unwrittenJournals.removeAll { $0.lastWriteError == nil }
     // `resume` opens the journal that was written last.
     if unwrittenJournals.count < unwrittenCount { journal.makeNewest() }
+    journal.savedFile = savedFiles.latest ?? journal.savedFile
     journal.record(model, isLast: isLast)
     model.scenarioLibrary.isAutosaved = autosaveProblem == nil
   }

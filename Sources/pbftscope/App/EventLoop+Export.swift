@@ -22,6 +22,7 @@ extension EventLoop {
       let job: BackgroundExport = BackgroundExport(export)
       guard let result = try wait(&self, job) else {
         job.cancel()
+        for input in deferredInputs { model.keepIfText(input) }
         deferredInputs = []
         return model.showInterruption("stopped the export; \(path) was not written")
       }

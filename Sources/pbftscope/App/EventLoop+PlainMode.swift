@@ -44,10 +44,15 @@ extension EventLoop {
           ? InterruptHandler.withInterruptBlocked({ respond(line, &output) })
           : respond(line, &output)
       }
-      if !continues { break }
+      // A script has no one to answer the offer, and may have more lines after `quit`.
+      if !continues, !isInteractive || !offerToSaveBeforeQuitting() { break }
+      model.printNotice { output.write($0) }
+      output.flush()
+      syncJournal()
     }
     autosaveBeforeExit()
     try output.finish()
+    try requireSavedWords()
   }
 
   /// Runs one input line and prints the response; returns false if the user quits.
@@ -72,8 +77,6 @@ extension EventLoop {
     if effect == .quit { return false }
     perform(effect)
     writeJournal()
-    model.printNotice { output.write($0) }
-    output.flush()
     return true
   }
 

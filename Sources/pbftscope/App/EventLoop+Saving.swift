@@ -5,22 +5,20 @@ internal import Screens
 internal import Simulation
 internal import Teaching
 
+/// Saves the session, and chooses the name that Ctrl-S offers.
 extension EventLoop {
   /// Runs the `:save` command.
   mutating func save(_ path: String) {
     let resolvedPath: String = SessionFile.absolutePath(of: path)
     do throws(FileError) {
-      let backupRemark: String? = try SessionFile.save(
-        model, on: scenario, to: resolvedPath, mayReplace: overwritableFiles.contains(resolvedPath))
-      overwritableFiles.record(resolvedPath)
-      model.recordSaveOfSession()
+      let remarks: FileRemarks =
+        try flushJournal(at: resolvedPath) ? FileRemarks() : writeSession(to: resolvedPath)
       let grade: Grade? = gradeOfSession
       if let grade, grade.hasFullMarks { model.recordSolution(commands: grade.commandCount) }
       let clauses: [String?] = [
         "saved: \(path), \(pluralised(model.history.stepCount, "step"))",
-        grade.map(remark), backupRemark,
-        "pbftscope \(shellQuoted(ScenarioName.argument(forFile: path))) opens it",
-        remarkOnOtherParts,
+        grade.map(remark), remarks.onBackup,
+        "pbftscope \(shellQuoted(ScenarioName.argument(forFile: path))) opens it", remarks.onList,
       ]
       model.showNotice(clauses.compactMap(\.self).joined(separator: "; "))
     } catch {
@@ -28,8 +26,52 @@ extension EventLoop {
     }
   }
 
-  /// Opens the prompt with the first of `session.pbft`, `session-2.pbft` and so on that is free.
-  mutating func promptToSave() {
+  /// What the user should know of a file that has just been saved.
+  private struct FileRemarks {
+    var onBackup: String?
+    var onList: String?
+  }
+
+  /// Returns false unless the path is that of a resumed file, which is the session's journal.
+  private mutating func flushJournal(at path: String) throws(FileError) -> Bool {
+    guard let journal, journal.pathOfUsersFile == path else { return false }
+    journal.flush(model)
+    // The file may have been deleted, and the journal has then moved to the state folder.
+    guard journal.pathOfUsersFile == path else { return false }
+    if let problem = journal.lastWriteError { throw FileError(problem) }
+    model.recordSaveOfList()
+    savedFiles.forgetLatest()
+    return true
+  }
+
+  private mutating func writeSession(to path: String) throws(FileError) -> FileRemarks {
+    let old: SavedFiles.Contents? = savedFiles.contents(of: path)
+    // While autosave fails, no journal has the notes of the earlier sessions.
+    let hasList: Bool = old?.hasList ?? false || cannotAutosave && model.parts.hasUsersWords
+    let text: String = SessionFile.text(of: model, on: scenario, withList: hasList)
+    let losesNothing: Bool = old?.work?.isPart(of: model.history) ?? false
+    let backupRemark: String? = try SessionFile.save(
+      text, to: path, mayReplace: old != nil, keepsOldFile: !losesNothing || old?.hasList ?? false)
+    savedFiles.record(
+      path, text: text, SavedFiles.Contents(work: SessionWork(model.history), hasList: hasList))
+    if hasList { model.recordSaveOfList() } else { model.recordSaveOfSession() }
+    return FileRemarks(onBackup: backupRemark, onList: hasList ? nil : remarkOnOtherParts)
+  }
+
+  mutating func promptToSave() { model.openPrompt(example: FileCommand.save(nameToOffer).text) }
+
+  /// The file that the session was last saved to or was resumed from, or else a free name.
+  var nameToOffer: String {
+    let latest: String? = savedFiles.latest.map(\.path).flatMap {
+      let isUsable: Bool = savedFiles.contents(of: $0) != nil || access($0, F_OK) != 0
+      return isUsable && !(StateFolder()?.contains(path: $0) ?? false) ? $0 : nil
+    }
+    let resumed: String? = journal?.lastWriteError == nil ? journal?.pathOfUsersFile : nil
+    return (latest ?? resumed).map { pathFromHome(relativePath(of: $0)) } ?? Self.freeName
+  }
+
+  /// The first of `session.pbft`, `session-2.pbft` and so on that no file has.
+  private static var freeName: String {
     var name: String = "session.pbft"
     var number: Int = 1
     var status = stat()
@@ -37,7 +79,7 @@ extension EventLoop {
       number += 1
       name = "session-\(number).pbft"
     }
-    model.openPrompt(example: FileCommand.save(name).text)
+    return name
   }
 
   /// What `grade` gives the session, if that is an exercise.
@@ -54,9 +96,9 @@ extension EventLoop {
     return "it scores \(grade.points) of \(pluralised(grade.maxPoints, "point"))\(branch)\(problem)"
   }
 
-  /// Warns that a file holds one session, if the list of parts holds more.
+  /// Warns that a file holds one session, if the user has made a list of parts that holds more.
   private var remarkOnOtherParts: String? {
-    let count: Int = model.partCountBeyondSession
+    let count: Int = model.parts.hasUsersWords ? model.partCountBeyondSession : 0
     return count == 0
       ? nil : "it lacks \(pluralised(count, "part")) of the list, which `export NAME.pbft` keeps"
   }

@@ -137,11 +137,11 @@ extension EventLoop {
       remark: model.scenarioLibrary.isAutosaved ? "" : autosaveNote)
   }
 
-  var currentSession: HeldSession { (model, scenario, overwritableFiles, journal) }
+  var currentSession: HeldSession { (model, scenario, savedFiles, journal) }
 
   private mutating func takeFiles(of session: HeldSession) {
     scenario = session.scenario
-    overwritableFiles = session.overwritableFiles
+    savedFiles = session.savedFiles
     journal = session.journal
     journal?.makeNewest()
   }
@@ -159,7 +159,7 @@ extension EventLoop {
   mutating func replaceSession(with run: SessionFile.LoadedRun) -> String {
     let autosaveNote = closeJournal()
     startSession(run, from: nil)
-    overwritableFiles = OverwritableFiles()
+    savedFiles = SavedFiles()
     return autosaveNote
   }
 
@@ -175,7 +175,7 @@ extension EventLoop {
     let sourcePath = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
     do throws(FileError) {
       try SessionFile.rejectSpecialFile(resolvedPath)
-      let overwritableFilesIfSafe = OverwritableFiles([resolvedPath])
+      let version = SavedFiles.FileVersion(of: resolvedPath)
       let loadedRun = try SessionFile.load(sourcePath, limit: maxSteps, toLine: line, by: read) {
         FileCommand.load(path, toLine: $0).text
       }
@@ -183,8 +183,8 @@ extension EventLoop {
       startSession(loadedRun, from: path)
       // A later save may overwrite this file only if nothing would be lost. The file must be a
       // saved session (not a scenario) that has no comments and was replayed exactly and in full.
-      overwritableFiles =
-        loadedRun.isSafeToOverwrite && line == nil ? overwritableFilesIfSafe : OverwritableFiles()
+      savedFiles =
+        line == nil ? SavedFiles(loading: loadedRun, from: resolvedPath, version) : SavedFiles()
       return (autosaveNote, loadedRun)
     } catch {
       model.showFileError(error.message)

@@ -13,7 +13,7 @@ internal import Terminal
 /// the next frame.
 struct EventLoop {
   typealias HeldSession = (
-    model: Model, scenario: Scenario, overwritableFiles: OverwritableFiles, journal: Journal?
+    model: Model, scenario: Scenario, savedFiles: SavedFiles, journal: Journal?
   )
 
   var model: Model
@@ -31,6 +31,9 @@ struct EventLoop {
   var unwrittenJournals: [Journal] = []
   /// Whether the user has been told that autosave fails, and not yet that it works again.
   var hasReportedAutosaveFailure: Bool = false
+  /// Whether autosave is wanted, but the environment names no folder for it.
+  var lacksStateFolder: Bool = false
+  var offeredWork: OfferedWork?
   /// The file given on the command line.
   ///
   /// Its folder is searched for demos.
@@ -41,11 +44,11 @@ struct EventLoop {
   private var commandStartTime = ContinuousClock.now
   /// The time at which the last command finished, if it ran long enough to show progress.
   private var longCommandEndTime: ContinuousClock.Instant?
-  /// The signal that asked the program to end while it was reading or exporting a file.
+  /// The signal that asked the program to end.
   var quitReason: QuitReason?
   /// The inputs that arrived during an export, to be handled after it.
   var deferredInputs: [Input] = []
-  var overwritableFiles: OverwritableFiles
+  var savedFiles: SavedFiles = SavedFiles()
   let autosaveFolder: StateFolder?
   var solvedExercisesFile: SolvedExercisesFile?
   /// The SVG text of the last screenshot, and the names of the files that it was saved to.
@@ -53,15 +56,13 @@ struct EventLoop {
 
   init(
     _ model: Model, on scenario: Scenario, journal: Journal?, maxSteps: Int,
-    launchFile: String? = nil,
-    overwritableFiles: OverwritableFiles = OverwritableFiles()
+    launchFile: String? = nil
   ) {
     self.launchFile = launchFile
     self.model = model
     self.scenario = scenario
     self.journal = journal
     self.maxSteps = maxSteps
-    self.overwritableFiles = overwritableFiles
     autosaveFolder = journal?.folder
     solvedExercisesFile = autosaveFolder.map { SolvedExercisesFile(in: $0) }
     if let solvedExercisesFile {
@@ -80,6 +81,7 @@ struct EventLoop {
         model.showFileError(earlierError + notice)
       }
       model.workQueue.runsWorkInSlices = true
+      for input in preferences.typedWhileLoading.inputs { model.keepIfText(input) }
       let reason = runUntilQuit(&console)
       // If this final autosave fails, the error is printed after the terminal has been restored.
       autosaveBeforeExit()
@@ -90,6 +92,7 @@ struct EventLoop {
       throw fail(
         error.description.replacing("\n", with: "; ") + "; or `pbftscope --plain`")
     }
+    try requireSavedWords()
   }
 
   /// Lists the demos, without reading them.
@@ -115,6 +118,7 @@ struct EventLoop {
     while true {
       let frameStart: ContinuousClock.Instant = ContinuousClock.now
       console.present(draw(model, console.size), theme: model.preferences.theme)
+      syncJournal()
       // After a failed autosave, wake up every second to retry, even without input.
       let retryInterval = autosaveProblem == nil ? nil : 1_000
       // Subtract the drawing time from the tick interval, so that slow drawing does not slow down
@@ -126,30 +130,38 @@ struct EventLoop {
       // Handle all pending input before drawing, so that a burst of key repeats costs only one
       // frame.
       let inputs: [Input] =
-        deferredInputs.isEmpty
+        deferredInputs.isEmpty && !model.hasTypedInput
         ? waitForInput(on: &console, milliseconds: waitMilliseconds) : deferredInputs
       deferredInputs = []
-      for input in inputs {
-        // Ctrl-C cancels a running command; it quits the program only if no command is running.
-        if case .quit(let reason) = input, reason != .interrupt || !model.isWorking {
-          if reason == .interrupt, ignoreInterruptIfLate() { continue }
-          writeJournal()
-          return reason
-        }
-        if inputs.count == 1, let echo = model.echoing(input) {
-          console.present(draw(echo, console.size), theme: model.preferences.theme)
-        }
-        let wasWorking = model.isWorking
-        if !wasWorking { commandStartTime = .now }
-        if !perform(model.update(input), on: &console) { return quitReason }
-        // Let a quick command finish before the next key is handled.
-        if !wasWorking, !continueWork(for: progressDelayMilliseconds, on: &console) {
-          return quitReason
-        }
+      if inputs.count == 1, !model.hasTypedInput, let echo = model.echoing(inputs[0]) {
+        console.present(draw(echo, console.size), theme: model.preferences.theme)
+      }
+      var remaining: ArraySlice<Input> = inputs[...]
+      // Text that has waited for the end of long work comes before anything that was typed later.
+      while let input = model.takeTypedInput() ?? remaining.popFirst() {
+        guard handle(input, on: &console) else { return quitReason }
       }
       if !continueWork(for: workSliceMilliseconds, on: &console) { return quitReason }
       writeJournal()
     }
+  }
+
+  /// Returns false if the program should quit.
+  private mutating func handle(_ input: Input, on console: inout Console) -> Bool {
+    // Ctrl-C cancels a running command; it quits the program only if no command is running.
+    if case .quit(let reason) = input, reason != .interrupt || !model.isWorking {
+      if reason == .interrupt, ignoreInterruptIfLate() || offerToSaveBeforeQuitting() {
+        return true
+      }
+      writeJournal()
+      quitReason = reason
+      return false
+    }
+    let wasWorking = model.isWorking
+    if !wasWorking { commandStartTime = .now }
+    guard perform(model.update(input), on: &console) else { return false }
+    // Let a quick command finish before the next key is handled.
+    return wasWorking || continueWork(for: progressDelayMilliseconds, on: &console)
   }
 
   /// Waits for input, or continues the trial runs of a diagnosis or an outcome until they end or input arrives.
@@ -209,9 +221,7 @@ struct EventLoop {
       perform(effect)
     case .screenshot: saveScreenshot(of: console.size)
     case .setMouseCapture(let isEnabled): console.setMouseEnabled(isEnabled)
-    case .quit:
-      writeJournal()
-      return false
+    case .quit: return offerToSaveBeforeQuitting()
     }
     return quitReason == nil
   }
@@ -223,9 +233,10 @@ struct EventLoop {
   ) {
     let model = model
     var reason: QuitReason?
+    let typed: InputLog = InputLog()
     open(&self) { reader throws(SessionProblem) in
       if try SessionLoadingScreen.read(&reader, for: progressDelayMilliseconds) { return true }
-      switch try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model) {
+      switch try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model, typed) {
       case .finished: return true
       case .cancelled, .quit(.interrupt): return false
       case .quit(let newReason):
@@ -233,6 +244,7 @@ struct EventLoop {
         return false
       }
     }
+    for input in typed.inputs { self.model.keepIfText(input) }
     if reason != nil { writeJournal() }
     quitReason = reason
   }

@@ -9,6 +9,7 @@ struct ResolvedPreferences {
   let displayPreferences: DisplayPreferences
   /// The errors in the settings file, one line each.
   let settingsErrors: [String]
+  let typedWhileLoading: InputLog = InputLog()
 
   var isPlain: Bool { displayPreferences.isPlain ?? false }
 

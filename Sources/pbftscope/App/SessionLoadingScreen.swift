@@ -31,6 +31,11 @@ func readInPlainMode(_ reader: inout SessionReader) throws(SessionProblem) -> Bo
   try ProgressLine.showing(.spoken) { () throws(SessionProblem) in try readWithoutScreen(&reader) }
 }
 
+/// Collects what the user types while a session loads, for `Model.keepIfText`.
+final class InputLog {
+  var inputs: [Input] = []
+}
+
 /// Shows progress while a long session file is loading, and lets the user cancel the load.
 enum SessionLoadingScreen {
   enum LoadResult {
@@ -54,7 +59,8 @@ enum SessionLoadingScreen {
   /// Reads the session in time slices, and after each slice draws the state that has been replayed
   /// so far.
   static func read(
-    _ reader: inout SessionReader, of path: String, on console: inout Console, like model: Model
+    _ reader: inout SessionReader, of path: String, on console: inout Console, like model: Model,
+    _ typed: InputLog
   ) throws(SessionProblem) -> LoadResult {
     var model = model
     while !(try read(&reader, for: workSliceMilliseconds)) {
@@ -68,7 +74,8 @@ enum SessionLoadingScreen {
         case .key(.escape), .key(.control("c")): return .cancelled
         case .resize, .key(.control("l")): console.setNeedsFullRedraw()
         case .backgroundColour, .wideSymbols: _ = model.update(input)
-        case .key, .mouse, .paste, .tick: break
+        case .key, .paste: typed.inputs.append(input)
+        case .mouse, .tick: break
         }
       }
     }
@@ -99,7 +106,8 @@ extension ResolvedPreferences {
     else { return try readWithoutScreen(&reader) }
     var model = Model(history: reader.history, theme: theme, glyphs: glyphs(of: console))
     model.applyPreferences(displayPreferences)
-    let outcome = try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model)
+    let outcome = try SessionLoadingScreen.read(
+      &reader, of: path, on: &console, like: model, typedWhileLoading)
     console.close()
     switch outcome {
     case .finished: return true

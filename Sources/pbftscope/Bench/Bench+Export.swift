@@ -64,7 +64,9 @@ extension Bench {
     let lecture: Lecture = try LectureReader.onDisk.read(
       LectureReader.File(path: name, source: .builtIn(name: name), text: text))
     let readingMilliseconds: Int = Int(Self.seconds(since: start) * 1_000)
-    let page: String = try LectureExporter(lecture, options: ExportOptions()).webPage { _ in true }
+    var list: PartList = PartList()
+    list.open(lecture, at: name)
+    let page: String = try LectureExporter(list, options: ExportOptions()).webPage { _ in true }
       .text
     Self.print(
       name, Self.seconds(since: start) * 1_000, "ms",

@@ -33,6 +33,7 @@ extension Bench {
       _ = model.update(input)
       let start = ContinuousClock.now
       journal.record(model)
+      journal.sync(isThrottled: model.tickInterval != nil)
       if let problem = journal.lastWriteError { throw fail(problem) }
       microsecondsPerWrite.append(Self.seconds(since: start) * 1_000_000)
     }
@@ -52,8 +53,8 @@ extension Bench {
     let model = Model(history: history)
     do throws(FileError) {
       var start = ContinuousClock.now
-      _ = try SessionFile.save(
-        model, on: SessionFile.LoadedRun(history).scenario, to: path, mayReplace: false)
+      let text = SessionFile.text(of: model, on: SessionFile.LoadedRun(history).scenario)
+      _ = try SessionFile.save(text, to: path, mayReplace: false, keepsOldFile: false)
       let saveMilliseconds = Self.seconds(since: start) * 1_000
       let fileByteCount = try readText(path).text.utf8.count
       Self.print(

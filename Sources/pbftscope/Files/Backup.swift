@@ -11,20 +11,33 @@ enum Backup {
     return !isUneditedExport(path, size: size) && !hasSameBytes(path, replacement, size: size)
   }
 
-  /// Moves a file to the first free `NAME.~N~`, and returns that path; on failure, sets `errno`.
-  static func moveAside(_ path: String) -> String? {
-    var number: Int = 1
-    // Reserving the name keeps two programs from choosing the same one.
-    while !createEmptyFile("\(path).~\(number)~") {
-      guard errno == EEXIST else { return nil }
+  /// Gives a file the second name `NAME.~N~`, and returns that path; on failure, sets `errno`.
+  ///
+  /// The file keeps its own name until another replaces it, so that name is never missing.
+  static func keep(_ path: String) -> String? {
+    var number: Int = highestNumber(ofCopiesOf: path)
+    while true {
       number += 1
+      let backup: String = "\(path).~\(number)~"
+      if link(path, backup) == 0 { return backup }
+      // Another program has just taken this number.
+      if errno == EEXIST { continue }
+      // Some file systems, such as FAT, have no hard links.
+      guard (try? FileManager.default.copyItem(atPath: path, toPath: backup)) != nil else {
+        return nil
+      }
+      return backup
     }
-    let backup: String = "\(path).~\(number)~"
-    if rename(path, backup) == 0 { return backup }
-    let errorCode: Int32 = errno
-    unlink(backup)
-    errno = errorCode
-    return nil
+  }
+
+  /// The newest copy has the highest number, as with `cp --backup=numbered`.
+  private static func highestNumber(ofCopiesOf path: String) -> Int {
+    let prefix: String = (path.split(separator: "/").last ?? "") + ".~"
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder(of: path))) ?? []
+    let numbers: [Int32] = names.filter { $0.hasPrefix(prefix) && $0.hasSuffix("~") }.compactMap {
+      Int32($0.dropFirst(prefix.count).dropLast())
+    }
+    return Int(numbers.reduce(0, max))
   }
 
   private static func isUneditedExport(_ path: String, size: Int) -> Bool {

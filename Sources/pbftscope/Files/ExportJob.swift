@@ -13,7 +13,7 @@ enum ExportJob: Sendable {
   /// A web page has the whole list, unless the options select a run, or the session shows the same.
   init(_ model: Model, as format: ExportFormat, name: String, options: ExportOptions) {
     if format == .html, LectureExporter.accepts(options), Self.needsList(model) {
-      self = .lecturePage(LectureExporter(model.parts.lecture, options: options))
+      self = .lecturePage(LectureExporter(model.parts, options: options))
     } else {
       self = .run(
         RunExporter(model.history, lesson: model.lesson, name: name, options: options), format)
@@ -30,7 +30,7 @@ enum ExportJob: Sendable {
   private static func needsList(_ model: Model) -> Bool {
     guard !model.parts.entries.isEmpty else { return false }
     return model.playingPartID != nil || model.parts.isEdited || model.partCountBeyondSession > 0
-      || model.hasRecordedDemo
+      || model.hasOwnNotes
   }
 
   var writesLecture: Bool { if case .lecture = self { true } else { false } }

@@ -24,8 +24,8 @@ extension Model {
 
   var sessionContext: SessionContext {
     SessionContext(
-      screen: savedScreen, parts: parts, shownEntry: teachingAids.shownEntry,
-      writtenNotes: teachingAids.writtenNotes)
+      screen: shownScreen, parts: parts, shownEntry: teachingAids.shownEntry,
+      writtenNotes: teachingAids.writtenNotes.records)
   }
 
   /// The lesson stops (points where the lesson waits) that the user has reached, in the form that a

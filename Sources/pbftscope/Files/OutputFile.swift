@@ -114,7 +114,7 @@ final class OutputFile {
     }
     guard let (temporaryPath, destination) = pendingRename else { return nil }
     // Sync before renaming, or a power cut could leave an empty file under the final name.
-    guard JournalFile.sync(writer.descriptor) else { throw Self.cannotWriteError(path) }
+    guard flushToDisk(writer.descriptor) else { throw Self.cannotWriteError(path) }
     pendingRename = nil
     defer { PartialFileCleanup.cancelDeletion() }
     func failure(_ reason: String) -> FileError {
@@ -126,12 +126,16 @@ final class OutputFile {
     }
     let needsBackup: Bool = keepsOldFile && Backup.isNeeded(of: destination, before: temporaryPath)
     return try PartialFileCleanup.withSignalsBlocked { () throws(FileError) -> String? in
-      let backup: String? = needsBackup ? Backup.moveAside(destination) : nil
+      let backup: String? = needsBackup ? Backup.keep(destination) : nil
       guard backup != nil || !needsBackup else {
-        throw failure("the old file cannot be moved aside: \(lastSystemError)")
+        throw failure("no copy of the old file can be kept: \(lastSystemError)")
       }
-      guard rename(temporaryPath, destination) == 0 else { throw failure(lastSystemError) }
-      JournalFile.syncFolder(folder(of: destination))
+      guard rename(temporaryPath, destination) == 0 else {
+        let reason: String = lastSystemError
+        if let backup { unlink(backup) }
+        throw failure(reason)
+      }
+      flushFolderToDisk(folder(of: destination))
       return backup.map { "the old file is now \(relativePath(of: $0))" }
     }
   }

@@ -148,12 +148,14 @@ enum SessionFile {
     return FileError("\(path): \(problem.description)\(suggestion)")
   }
 
-  /// Returns the complete text of the session file.
-  static func text(of model: Model, on scenario: Scenario) -> String {
-    let screen: SavedScreen = model.savedScreen
+  /// Returns the complete text of the session file; with the list of parts, that is a journal's.
+  static func text(of model: Model, on scenario: Scenario, withList hasList: Bool = false) -> String
+  {
+    var context: SessionContext = hasList ? model.sessionContext : SessionContext()
+    context.screen = model.shownScreen == .initial ? nil : model.shownScreen
     return SessionWriter.fileContents(
-      scenario, model.history, reached: model.reachedLessonStops,
-      screen: screen == .initial ? nil : screen, program: PBFTScope.version)
+      scenario, model.history, reached: model.reachedLessonStops, context: context,
+      program: PBFTScope.version, writingPathsWith: pathFromHome)
   }
 }
 
@@ -166,16 +168,15 @@ extension SessionFile {
       homeFolder(ProcessInfo.processInfo.environment)
         ?? FileManager.default.homeDirectoryForCurrentUser.path
     }
-    let expandedPath = path.hasPrefix("~/") ? home + path.dropFirst() : path
-    return URL(fileURLWithPath: expandedPath).resolvingSymlinksInPath().path
+    return realPath(of: path.hasPrefix("~/") ? home + path.dropFirst() : path)
   }
 
-  /// Saves a session; an existing file is overwritten only if `mayReplace` is true.
+  /// Saves a session's text; an existing file is overwritten only if `mayReplace` is true.
   ///
   /// Returns a clause that says where the old file now is, if it was kept.
-  static func save(
-    _ model: Model, on scenario: Scenario, to path: String, mayReplace: Bool
-  ) throws(FileError) -> String? {
+  static func save(_ text: String, to path: String, mayReplace: Bool, keepsOldFile: Bool)
+    throws(FileError) -> String?
+  {
     var status = stat()
     if stat(path, &status) == 0 {
       guard status.st_mode & S_IFMT == S_IFREG else {
@@ -189,7 +190,7 @@ extension SessionFile {
       }
     }
     let file = try OutputFile(path, isSession: true)
-    file.write(text(of: model, on: scenario))
-    return try file.finish()
+    file.write(text)
+    return try file.finish(keepsOldFile: keepsOldFile)
   }
 }

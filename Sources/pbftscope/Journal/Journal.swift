@@ -2,13 +2,14 @@ internal import Language
 internal import Platform
 internal import Scenarios
 internal import Screens
+internal import Simulation
 
 /// Autosaves the running session, so that it can be resumed even after a crash.
 ///
 /// A journal has the format of a saved session. New steps are appended in one write before the next
 /// frame is drawn, so everything shown on screen survives even `kill -9`, unless the write fails.
-/// To survive a power cut, the file is synced to disk: at once if the interface is idle, and
-/// otherwise (during playback, for example) once a second.
+/// To survive a power cut, the file is synced to disk after that frame, so that a slow disk does not
+/// delay it: at once if the interface is idle, and otherwise (as during playback) once a second.
 ///
 /// A sync took 0.2 ms on an idle disk and 4 ms on a busy one; `pbftscope bench --only journal`
 /// measures the cost with and without it.
@@ -28,6 +29,8 @@ final class Journal {
   private var lastFailureTime = ContinuousClock.now
   /// Whether the session holds the user's own work, which may be from before it was resumed.
   var hasOwnWork: Bool = false
+  /// The file that the session was last saved to, which Ctrl-S offers again after `resume`.
+  var savedFile: Session.SavedFile?
   private var mustBecomeNewest: Bool = false
   /// The screen and the list with which a file was resumed, until the first change is written to it.
   private var resumedContext: SessionContext?
@@ -58,12 +61,16 @@ final class Journal {
       continuing: session, model.history, reached: model.reachedLessonStops,
       program: PBFTScope.version)
     writer.writtenContext.screen = session.screen ?? .initial
-    resumedContext = model.sessionContext
+    savedFile = session.savedFile.map {
+      Session.SavedFile(path: expandingHome($0.path), hash: $0.hash)
+    }
+    writer.writtenContext.savedFile = savedFile
+    resumedContext = context(of: model)
     // A list in an older format was migrated on loading, so it is written anew.
     if session.hasPartList, session.lastHeader.formatVersion == Session.currentFormatVersion {
       writer.writtenContext.parts = model.parts
       writer.writtenContext.shownEntry = model.teachingAids.shownEntry
-      writer.writtenContext.writtenNotes = model.teachingAids.writtenNotes
+      writer.writtenContext.writtenNotes = model.teachingAids.writtenNotes.records
     }
   }
 
@@ -86,12 +93,21 @@ final class Journal {
   /// The file's path; nil if it has none yet, or is a session of the user's outside the folder.
   var pathInFolder: String? { file.flatMap { folder.contains($0) ? $0.path : nil } }
 
+  /// The path of such a session, which the user has resumed.
+  var pathOfUsersFile: String? { file.flatMap { folder.contains($0) ? nil : $0.path } }
+
   /// Whether the journal file exists and no lines are waiting to be written.
   var isFullySaved: Bool { file != nil && pendingLines.isEmpty }
 
+  private func context(of model: Model) -> SessionContext {
+    var context: SessionContext = model.sessionContext
+    context.savedFile = savedFile
+    return context
+  }
+
   /// Returns the journal lines for everything that happened since the last call.
   private func takeNewLines(_ model: Model) -> [String] {
-    var context: SessionContext = model.sessionContext
+    var context: SessionContext = context(of: model)
     let lines: [String] = writer.lines(model.history, reached: model.reachedLessonStops)
     if let resumedContext, lines.isEmpty, context.entries(since: resumedContext).isEmpty {
       return []
@@ -100,6 +116,7 @@ final class Journal {
     // Looking around is no reason to start a journal.
     if file == nil, lines.isEmpty, !mustBecomeNewest {
       context.screen = writer.writtenContext.screen
+      context.savedFile = writer.writtenContext.savedFile
     }
     return lines + writer.lines(context, writingPathsWith: pathFromHome)
   }
@@ -110,31 +127,45 @@ final class Journal {
 
   /// Appends the model's new changes to the journal.
   func record(_ model: Model, isLast: Bool = false) {
-    if file?.isDeleted == true {
-      // The file was deleted, so write the whole session to a new one.
-      startNewFile()
-    }
+    // The whole session then goes to a new file.
+    if let file, file.isTakenAway { startNewFile() }
     pendingLines += takeNewLines(model)
     hasOwnWork = hasOwnWork || model.playback.hasOwnWork
-    writePendingLines(isLast: isLast, throttlesSync: model.tickInterval != nil)
+    writePendingLines(isLast: isLast)
+  }
+
+  /// Writes all that the file lacks, even if the session has not changed since it was resumed.
+  func flush(_ model: Model) {
+    resumedContext = nil
+    record(model, isLast: true)
   }
 
   /// Writes what has been recorded, and sets `lastWriteError`.
   ///
   /// After a failure the lines are kept, since a full disk may soon have space again. The write is
   /// retried once a second, and when `isLast` is true.
-  func writePendingLines(isLast: Bool, throttlesSync: Bool = false) {
+  func writePendingLines(isLast: Bool) {
     if lastWriteError != nil, !isLast, lastFailureTime.duration(to: .now) < .seconds(1) { return }
     do throws(FileError) {
       if !pendingLines.isEmpty || mustBecomeNewest { try append(pendingLines) }
       pendingLines = []
       mustBecomeNewest = false
-      try sync(throttled: throttlesSync)
+      // After a failure, only a sync shows that all is well again.
+      if isLast || lastWriteError != nil { try syncNow() }
       lastWriteError = nil
-    } catch {
-      lastFailureTime = .now
-      lastWriteError = error.message
-    }
+    } catch { recordFailure(error) }
+  }
+
+  /// Syncs what has been written to disk; if `isThrottled`, at most once a second.
+  func sync(isThrottled: Bool) {
+    guard lastWriteError == nil, !isThrottled || lastSyncTime.duration(to: .now) >= .seconds(1)
+    else { return }
+    do throws(FileError) { try syncNow() } catch { recordFailure(error) }
+  }
+
+  private func recordFailure(_ error: FileError) {
+    lastFailureTime = .now
+    lastWriteError = error.message
   }
 
   private func append(_ lines: [String]) throws(FileError) {
@@ -159,12 +190,10 @@ final class Journal {
     needsSync = true
   }
 
-  private func sync(throttled isThrottled: Bool) throws(FileError) {
+  private func syncNow() throws(FileError) {
     guard needsSync, let file else { return }
-    let now = ContinuousClock.now
-    if isThrottled, lastSyncTime.duration(to: now) < .seconds(1) { return }
     try file.sync()
     needsSync = false
-    lastSyncTime = now
+    lastSyncTime = .now
   }
 }

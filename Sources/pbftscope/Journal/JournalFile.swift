@@ -9,6 +9,7 @@ final class JournalFile {
   /// The file's length in bytes after the last complete write.
   private(set) var length: Int
   private let descriptor: Int32
+  private var hasLock: Bool = false
   /// Whether the file ends in the middle of a line.
   ///
   /// If so, the next `append` writes a line break before its text.
@@ -46,12 +47,10 @@ final class JournalFile {
     close(descriptor)
   }
 
+  /// Goes on without a lock if the file system has none, as on some NFS mounts.
   private func lock() throws(FileError) {
-    guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
-      throw errno == EWOULDBLOCK
-        ? FileError("\(path) is open in a running pbftscope")
-        : FileError("\(path) cannot be locked: \(lastSystemError)")
-    }
+    hasLock = flock(descriptor, LOCK_EX | LOCK_NB) == 0
+    if !hasLock, errno == EWOULDBLOCK { throw FileError("\(path) is open in a running pbftscope") }
   }
 
   /// Whether a running instance of the program has locked the file.
@@ -78,34 +77,16 @@ final class JournalFile {
 
   /// Flushes the file to disk, so that its contents survive a power cut.
   func sync() throws(FileError) {
-    guard Self.sync(descriptor) else {
+    guard flushToDisk(descriptor) else {
       throw FileError("\(path) cannot be flushed to disk: \(lastSystemError)")
     }
   }
 
-  /// Flushes a file to disk, and returns false if that fails.
-  static func sync(_ descriptor: Int32) -> Bool {
-    #if canImport(Darwin)
-      let result = fsync(descriptor)
-    #else
-      let result = fdatasync(descriptor)
-    #endif
-    // Report success if the file system does not support syncing.
-    return result == 0 || errno == EINVAL || errno == ENOTSUP
-  }
-
-  /// Flushes a folder's entries to disk where possible, so that new file names survive a power cut.
-  static func syncFolder(_ path: String) {
-    let descriptor = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-    guard descriptor >= 0 else { return }
-    fsync(descriptor)
-    close(descriptor)
-  }
-
-  /// Whether the file has been deleted while it was open.
-  var isDeleted: Bool {
+  /// Whether the file has been deleted, or another program has written to it, while it was open.
+  var isTakenAway: Bool {
     var status = stat()
-    return fstat(descriptor, &status) == 0 && status.st_nlink == 0
+    guard fstat(descriptor, &status) == 0 else { return false }
+    return status.st_nlink == 0 || !hasLock && Int(status.st_size) != length
   }
 
   /// Sets the modification time to now.

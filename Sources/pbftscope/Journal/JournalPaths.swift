@@ -9,6 +9,11 @@ private let resolvedHome: String? = homeFolder(ProcessInfo.processInfo.environme
 /// Writes `~` for the home folder, because journals are handed in and reports are handed out.
 func pathFromHome(_ path: String) -> String { shortPath(path, home: resolvedHome) }
 
+/// Reverses `pathFromHome`.
+func expandingHome(_ path: String) -> String {
+  path.hasPrefix("~/") ? (resolvedHome ?? "~") + path.dropFirst() : path
+}
+
 /// Returns the shell command that continues a journal.
 func resumeCommand(for journalPath: String) -> String {
   "pbftscope resume \(shellQuoted(journalPath))"
@@ -17,8 +22,6 @@ func resumeCommand(for journalPath: String) -> String {
 extension JournalledPartList {
   init?(_ session: Session) {
     self.init(
-      session,
-      readingPathsWith: { $0.hasPrefix("~/") ? (resolvedHome ?? "~") + $0.dropFirst() : $0 },
-      builtInText: { BuiltInScenario(named: $0)?.text })
+      session, readingPathsWith: expandingHome, builtInText: { BuiltInScenario(named: $0)?.text })
   }
 }

@@ -19,6 +19,7 @@ struct JournalText {
     {
       return true
     }
+    if hasLine(startingWith: "noted ") { return true }
     // A typed question becomes the title of its part.
     if hasLine(startingWith: "asked ", where: { $0.contains(" typed ") }) { return true }
     // A note that is also in the scenario was written by the lesson.

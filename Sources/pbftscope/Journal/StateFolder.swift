@@ -117,12 +117,14 @@ struct StateFolder {
       stem = "\(basePath)-\(counter)"
     }
     let file = try JournalFile(creating: stem + (isOwnWork ? ".pbft" : Self.viewedEnding))
-    JournalFile.syncFolder(path)
+    flushFolderToDisk(path)
     return file
   }
 
-  func contains(_ file: JournalFile) -> Bool {
-    file.path.hasPrefix(path + "/") || file.path.hasPrefix(SessionFile.absolutePath(of: path) + "/")
+  func contains(_ file: JournalFile) -> Bool { contains(path: file.path) }
+
+  func contains(path other: String) -> Bool {
+    other.hasPrefix(path + "/") || other.hasPrefix(SessionFile.absolutePath(of: path) + "/")
   }
 
   /// Renames the journal of a run that was only viewed, unless the user keeps it in another folder.
@@ -130,7 +132,7 @@ struct StateFolder {
     guard Self.isOnlyViewed(file.path), contains(file)
     else { return }
     try file.move(to: file.path.dropLast(Self.viewedEnding.count) + ".pbft")
-    JournalFile.syncFolder(path)
+    flushFolderToDisk(path)
   }
 
   /// Deletes all but the newest `maxJournals` journals of each kind.

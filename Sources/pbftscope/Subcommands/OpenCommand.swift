@@ -61,8 +61,8 @@ struct OpenCommand: ParsableCommand {
     let maxSteps = try historyOptions.validatedLimit()
     // Record the file's size and modification time before reading it, so that `save` does not
     // overwrite a change that another program makes meanwhile.
-    let overwritableFiles = OverwritableFiles(
-      [file].compactMap { $0 }.map(SessionFile.absolutePath))
+    let path: String? = file.map(SessionFile.absolutePath)
+    let version: SavedFiles.FileVersion? = path.flatMap(SavedFiles.FileVersion.init)
     let loadedRun = try openSession(maxSteps, preferences)
     let scenarioArgument = file.map(shellQuoted) ?? "1-normal-case"
     if !preferences.isPlain {
@@ -93,9 +93,11 @@ struct OpenCommand: ParsableCommand {
     model.show(report: [name?.remark].compactMap(\.self) + loadedRun.reportLines)
     if !preferences.isPlain { model.announceQuestions() }
     var eventLoop = EventLoop(
-      model, on: loadedRun.scenario, journal: autosaveJournal, maxSteps: maxSteps, launchFile: file,
-      overwritableFiles: loadedRun.isSafeToOverwrite && toLine == nil
-        ? overwritableFiles : OverwritableFiles())
+      model, on: loadedRun.scenario, journal: autosaveJournal, maxSteps: maxSteps, launchFile: file)
+    if let path, toLine == nil {
+      eventLoop.savedFiles = SavedFiles(loading: loadedRun, from: path, version)
+    }
+    eventLoop.lacksStateFolder = historyOptions.journal && stateFolder == nil
     if file == nil { eventLoop.firstConfiguration = loadedRun.history.world.configuration }
     if let lecture = loadedRun.lecture {
       eventLoop.model.display.isPlainMode = preferences.isPlain

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Language
 internal import Platform
 internal import Scenarios
 internal import Screens
@@ -107,7 +108,12 @@ struct Resume: ParsableCommand {
     }
     journal.hasOwnWork = !StateFolder.isOnlyViewed(journalFile.path)
     if recoveredSession.isAppendable { journal.makeNewest() }
-    return EventLoop(model, on: loadedRun.scenario, journal: journal, maxSteps: limit)
+    var eventLoop = EventLoop(model, on: loadedRun.scenario, journal: journal, maxSteps: limit)
+    // A resumed file of the user's is itself the one to save to.
+    if journal.pathOfUsersFile == nil {
+      eventLoop.savedFiles = SavedFiles(resuming: session, eventLoop.model.history)
+    }
+    return eventLoop
   }
 
   private func noSessionError(_ path: String) -> FileError {

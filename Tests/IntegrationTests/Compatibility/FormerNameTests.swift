@@ -24,7 +24,9 @@ import Testing
       String.init)
   }
 
-  @Test(arguments: ["93a83adb", "3de9497f", "c716de72", "e3b8bcd9", "9f4c38ae", "04df91ab", "9c0318d3"])
+  @Test(arguments: [
+    "93a83adb", "3de9497f", "c716de72", "e3b8bcd9", "9f4c38ae", "04df91ab", "9c0318d3",
+  ])
   func `a renamed demo keeps the number at the start of its name`(release: String) throws {
     let names = try linesFromEarlierRelease(release, of: "demos.txt")
     #expect(names.count > 150)

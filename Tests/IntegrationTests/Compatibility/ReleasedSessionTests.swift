@@ -151,7 +151,7 @@ import Testing
       return try scratch.text(of: "page.pbft")
     }
     #expect(try fileTextAfterResuming("") == text)
-    #expect(try fileTextAfterResuming("heal\nrun 1s\n").hasPrefix(text + "session 6 "))
+    #expect(try fileTextAfterResuming("heal\nrun 1s\n").hasPrefix(text + "session 7 "))
     let session = try SessionReader.read(fileTextAfterResuming("crash R1\n"))
     #expect(session.report.matchesSavedRun && !session.report.lines.joined().contains("edited"))
     #expect(session.history.world.isCrashed(ReplicaID(1)))

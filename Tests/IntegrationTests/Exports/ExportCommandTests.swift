@@ -128,7 +128,7 @@ import Testing
     ]
     let output = try run("4 --plain --no-journal", input: lines.joined(separator: "\\n")).output
     for words in [
-      "nothing has happened yet", "exported: run.html, ", "2 of 10 stops", "exported: run.mmd, ",
+      "nothing has happened yet", "exported: run.html, 2 parts", "exported: run.mmd, ",
       "mine.html: this file exists and is not an export", "run.png: expected a name that ends in",
     ] { #expect(output.contains(words), "\(words) in \(output)") }
     #expect(try files == ["mine.html", "run.html", "run.mmd", "run.pbft"])

@@ -49,7 +49,7 @@ import Testing
       "typed": "\nnote \"\(text)\"\nsave b.pbft\n",
     ])
     _ = try scratch.run("a.pbft --plain < typed")
-    #expect(try scratch.text(of: "b.pbft").contains("note \"\(text)\""))
+    #expect(try scratch.text(of: "b.pbft").contains("noted \"\(text)\""))
     #expect(try scratch.run("run a.pbft b.pbft").status == 0)
   }
 

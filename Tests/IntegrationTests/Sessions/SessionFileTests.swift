@@ -41,9 +41,9 @@ import Testing
       let index: Int
       switch self {
       case .unsupportedVersion:
-        index = try lineIndex("session 6")
-        lines[index].replace("session 6", with: "session 7")
-        return (index + 1, "this session has format version 7; this program reads versions 1 to 6")
+        index = try lineIndex("session 7")
+        lines[index].replace("session 7", with: "session 8")
+        return (index + 1, "this session has format version 8; this program reads versions 1 to 7")
       case .unknownWord:
         index = try lineIndex("crash R1")
         lines[index] = "crsh R1"

@@ -110,7 +110,8 @@ import Testing
       Array(0..<SyntaxGenerator.lessonStatementKindCount) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
     }
     for (form, line) in statementKinds.map({ ($0, generator.lessonLine(form: $0).text) }) + [
-      (0, "show quorums 0"), (15, "goal 1 executed 2"), (15, "keep 1 not violated"),
+      (0, "show quorums 0"), (0, "screen quorums R1 seq=99 row=999 zoom"),
+      (15, "goal 1 executed 2"), (15, "keep 1 not violated"),
       (22, "overlap \"a\" R0 R1 | \"b\" R1 R2 byzantine R1"),
     ] {
       do throws(LanguageError) {

@@ -48,7 +48,7 @@ import Testing
     let lines = try Self.sampleLines()
     #expect(
       lines[3...].map { String($0.split(separator: " ~")[0]) } == [
-        "session 6 \"0.1\" engine \(engineRevision)", "checksum", "request alice append x 1",
+        "session 7 \"0.1\" engine \(engineRevision)", "checksum", "request alice append x 1",
         "step 12", "check 13", "goto 5", "crash R2", "name crash-R2", "step 3", "check 9",
         "note \"calm\"", "checksum",
       ])
@@ -58,8 +58,8 @@ import Testing
 
   @Test(arguments: [
     (
-      4, "session 7 \"9.9\" new",
-      "line 4, column 9: this session has format version 7; this program reads versions 1 to 6. Only the scenario can be loaded, without its session"
+      4, "session 8 \"9.9\" new",
+      "line 4, column 9: this session has format version 8; this program reads versions 1 to 7. Only the scenario can be loaded, without its session"
     ),
     (
       6, "crsh R2",

@@ -92,9 +92,10 @@ import Testing
     program.type("bno commit\nO")
     let text = try folder.export(&program, as: "a.pbft")
     #expect(text.hasSuffix("\n\npart rules/committed \"What if there is no commit phase?\"\n"))
-    program.type("\"Mine\n")
-    #expect(try folder.export(&program).contains(#/(?s)say "No replica is faulty.*say "Mine"/#))
-    program.type(folder.keys("open", "a.pbft") + " ")
+    let noted = program.note("Mine")
+    try folder.expectStops(of: &program, for: ["Mine": noted], as: "b")
+    program = try folder.open("a.pbft")
+    program.type(" ")
     #expect(program.titles.count == 1 && program.screen.text.contains("No replica is faulty"))
   }
 

@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("cO", "1 part"), ("\"Alone\n®cOU2cO\"Mine\n", "3 parts"), ("c", nil),
+    ("cO", nil), ("\"Alone\n®cOU2cO\"Mine\n", "3 parts"), ("c", nil),
     (":open 1\n  ", nil), ("cO\"Mine\nEXPORT", nil), ("\"Alone\n®cOEXPORT", nil),
     ("cO\"Mine\nSAVE", nil), ("\"Alone\nSAVE", nil), ("cOSAVE\"Later\n", "1 part"),
     ("cOEXPORT\"Later\n", "1 part"), ("cO:parts rename 1 \"Mine\"\nSAVE", "1 part"),

@@ -38,13 +38,13 @@ import Testing
       let keys = try #require(
         (asks ? Self.questions : Self.otherActions).randomElement(using: &random))
       // A recording becomes the part of the question that follows it.
-      let known = program.model.parts.entries.filter { !$0.part.scenario.isRecording }.map(\.id)
+      let known = program.model.parts.entries.filter { !$0.isRecording }.map(\.id)
       program.type(keys)
       program.model.returnToTab()
       if asks { program.type("O") }
       typed += keys + (asks ? "O|" : "|")
       for new in program.model.parts.entries
-      where asks && !known.contains(new.id) && !new.part.scenario.isRecording {
+      where asks && !known.contains(new.id) && !new.isRecording {
         captions[new.id] = program.caption
         versions[new.id] = new.part.scenario.key
       }

@@ -79,7 +79,7 @@ import Testing
     program.type(folder.keys("export", "new.pbft"))
     let text = try folder.text(of: "new.pbft")
     for line in [
-      "part 3-delayed-link", "stop \"Before\"", "outcome\nshow cluster\nfocus R0\nstop \"After\"",
+      "part 3-delayed-link", "stop \"Before\"", "screen cluster R0 at-outcome\nstop \"After\"",
       "advance R2 prepared 1", "end-view",
       "deliver VIEW-CHANGE R3>R1 v1 n0", "stop \"During\"", "say \"Text 2.\"\nsay \"Aside\"",
       "part exercises/01-one-backup-down",
@@ -134,7 +134,8 @@ import Testing
         "another name, such as week9-2.pbft"))
     #expect(try folder.text(of: "week9.pbft") == LectureFolder.lecture)
     #expect(
-      program.enter("open 3", "save \"\(folder.path)/b.pbft\"").contains("lacks 1 part of the list")
+      program.enter("note \"Mine\"", "open 3", "save \"\(folder.path)/b.pbft\"").contains(
+        "lacks 1 part of the list")
     )
   }
 

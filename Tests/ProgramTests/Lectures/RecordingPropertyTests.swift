@@ -9,32 +9,37 @@ import Testing
 @testable import Screens
 @testable import pbftscope
 
-/// What a note's stop must show again.
-private struct NotedScreen: Equatable {
-  let state: StateHash
-  let tab: Tab
-  let replica: ReplicaID
-
-  init(_ model: Model) {
-    state = model.world.stateHash
-    tab = model.tab
-    replica = model.replica
-  }
-}
-
 extension `Lectures from random use` {
   private static let work = [
     "Z", "ZZ", "l", "lll", "hh", "Y", "n", "c", "r", "d", "e", "u", "%", "%g", "↓g", "↓x", "↓w",
-    "U",
-    "U", "O", "O  ", ":run 700ms\n", ":heal\n", ":load 400ms\n", ":advance R2 prepared 1\n",
+    "U", "U", "O", "O", "eO", "O  ", "\\gg", ":run 700ms\n", ":heal\n", ":load 400ms\n",
+    ":advance R2 prepared 1\n",
   ]
+  private static let looks = [
+    "", "0", "1", "2", "3", "C", "N", "D", "L", "Q", "V", "M", "T", "C\\", "C\\\\", "V↓", "Q↓", "z",
+  ]
+  private static let slides = """
+    title "Slides"
+    world scheme=ideal
+    slide "First" "one"
+    stop "A."
+    slide "Second" "two"
+    stop "B."
+    request alice append x a
+    step 4
+    show quorums 1
+    stop "C."
+    show cluster
+    run 1s
+    stop "D."
 
-  @Test(arguments: Seeds.sweep(1...60))
-  func `each note is a stop with its state, tab and replica, and there is no other text`(
-    seed: UInt64
-  ) throws {
+    """
+
+  @Test(arguments: Seeds.sweep(1...60, keeping: [59]))
+  func `each note is a stop with its picture, and there is no other text`(seed: UInt64) throws {
     var random = SplitMix64(seed)
     let folder = try LectureFolder()
+    try folder.write("slides.pbft", Self.slides)
     var program = try HeadlessProgram()
     var written: [String: NotedScreen] = [:]
     var typed = ""
@@ -43,47 +48,38 @@ extension `Lectures from random use` {
       typed += keys + "|"
       program.type(keys)
       program.model.isRunning = false
-      if program.model.window != nil || program.model.isPromptOpen { program.model.returnToTab() }
+      let hasWindow = program.model.window != nil && program.caption == nil
+      if hasWindow || program.model.isPromptOpen { program.model.returnToTab() }
     }
-    for index in 0..<14 {
-      type(oneOf: Self.work)
-      guard index == 13 || Bool.random(using: &random) else { continue }
-      type(oneOf: ["0", "1", "2", "3"])
-      type(oneOf: ["C", "N", "D", "L", "Q", "V", "M", "T"])
-      written["Note \(index)"] = NotedScreen(program.model)
-      type(oneOf: ["\"Note \(index)\n"])
-    }
-    // A second note at a step replaces the first, and undo reverses that.
-    let kept = program.model.history.branches.flatMap(\.notes).map(\.text)
-    written = written.filter { kept.contains($0.key) }
-    try #require(written["Note 13"] != nil, "\(typed.debugDescription)\n\(program.screen.text)")
-    program.type(folder.keys("save", "saved.pbft"))
-    var reopened = try folder.open("saved.pbft")
-    let texts = [
-      try folder.export(&program, as: "a.pbft"), try folder.export(&reopened, as: "b.pbft"),
-    ]
-
-    for (name, text) in zip(["a.pbft", "b.pbft"], texts) {
-      let context: Comment = "\(typed.debugDescription)\n\(text)"
-      var presenter = try folder.open(name)
-      var shown: [String: NotedScreen] = [:]
-      for (index, part) in presenter.model.parts.lecture.parts.enumerated()
-      where part.scenario.text.contains("\"Note ") {
-        #expect(
-          part.scenario.lessonErrors.isEmpty && !part.scenario.text.contains("play-answer"), context
-        )
-        #expect(
-          typed.contains("O") || !part.scenario.statements.contains(where: \.isAnswer), context)
-        presenter.type(":parts play \(index + 1)\n")
-        for _ in 0..<part.scenario.lessonStopCount {
-          presenter.type(" ")
-          guard presenter.caption == nil, let words = Scene(presenter.model).narration?.text else {
-            continue
-          }
-          #expect(shown.updateValue(NotedScreen(presenter.model), forKey: words) == nil, context)
+    let lesson = ["", "", folder.keys("open", "slides.pbft"), ":open 1\n", ":open 2\n"][
+      Int(seed % 5)]
+    type(oneOf: [lesson])
+    for index in 0..<10 {
+      let followsLesson = !lesson.isEmpty && index < 6
+      type(oneOf: followsLesson ? [" ", " ", "  ", "l"] : Self.work)
+      for count in 0..<Int.random(in: (index == 9 ? 1 : 0)...2, using: &random) {
+        if count > 0 || Bool.random(using: &random) { type(oneOf: Self.looks) }
+        let text = "Note \(index)-\(count)."
+        let before = program.noteTexts
+        written[text] = program.note(text)
+        for old in before.subtracting(program.noteTexts) {
+          // A note takes the place of another only as an edit, on the same screen.
+          guard let original = written[old] else { continue }
+          #expect(original.place == written[text]?.place, "\(typed.debugDescription)")
+          written[text] = original
         }
+        typed += "NOTE|"
       }
-      #expect(shown == written, context)
+    }
+    // Undo can take back the editing of a note.
+    written = written.filter { program.noteTexts.contains($0.key) }
+    program.type(folder.keys("save", "saved.pbft"))
+    for (name, var exporter) in [("a", program), ("b", try folder.open("saved.pbft"))] {
+      let stops = try folder.expectStops(of: &exporter, for: written, as: name, after: typed)
+      guard lesson.isEmpty, !typed.contains("O|"), !typed.contains("O ") else { continue }
+      #expect(
+        [stops.lecture.count, stops.page.stops.count] == [written.count, written.count],
+        "\(typed.debugDescription)")
     }
   }
 }

@@ -41,11 +41,11 @@ import Testing
   }
 
   @Test(arguments: ["\"One\nO\"Two\n", "\"One\n2cO\"Two\n"])
-  func `has a note on the outcome after the outcome`(keys: String) throws {
+  func `has a note on the outcome in place of the outcome's own text`(keys: String) throws {
     var program = try HeadlessProgram()
     program.type(keys)
     #expect(
-      try stops(of: &program).map { $0.split(separator: " ")[2] } == ["One", "outcome", "Two"])
+      try stops(of: &program).map { $0.split(separator: " ")[2] } == ["One", "Two"])
   }
 
   @Test func `shows the selection and the client's result that the note was written about`() throws
@@ -103,7 +103,7 @@ import Testing
 
   @Test func `gets back the tab of a note that undo restores`() throws {
     var program = try HeadlessProgram()
-    program.type("ZN1\"Right\nQ3\"A slip\nU")
+    program.type("ZN1\"Right\nQ3:note \"\"\nU")
     #expect(try stops(of: &program) == ["network R1 Right"])
   }
 

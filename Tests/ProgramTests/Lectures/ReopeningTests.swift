@@ -65,8 +65,8 @@ import Testing
     for number in [0, 1, 999, Int.max] {
       var program = try HeadlessProgram()
       program.type("\\2gg%g")
-      var saved = SavedScreen(tab: tab, replica: ReplicaID(3))
-      for detail in SavedScreen.Detail.allCases { saved.details[detail] = number }
+      var saved = ShownScreen(tab: tab, replica: ReplicaID(3))
+      for detail in ShownScreen.Detail.allCases { saved.details[detail] = number }
       let before = program.model.history
       program.model.restore(saved)
       #expect(

@@ -22,7 +22,7 @@ import Testing
 
   @Test func `and redo returns to the later words`() throws {
     var program = try HeadlessProgram()
-    program.type("c\"First\n\"Second\n\"Third\nUU:redo\n")
+    program.type("c\"First\n:note \"Second\"\n:note \"Third\"\nUU:redo\n")
     #expect(notes(program.model) == ["Second"])
     program.type("UU")
     #expect(notes(program.model) == ["First"] && !program.model.world.isCrashed(ReplicaID(0)))

@@ -86,10 +86,10 @@ import Testing
     #expect(try folder.export(&program).contains(#/(?s)say "Mine".*part own.pbft/#))
   }
 
-  @Test(arguments: ["®", "U", ":goto 1\n"])
+  @Test(arguments: ["®", "U", ":goto 1\n0"])
   func `the same note before two questions is in both`(wayBack: String) throws {
     var program = try HeadlessProgram()
-    program.type("\"Ask the class\n2cO" + wayBack + "\"Ask the class\n3cO")
+    program.type("\"Ask the class\n2cO" + wayBack + ":note \"Ask the class\"\n3cO")
     let parts = try folder.export(&program).split(separator: "\n\n").dropFirst()
     #expect(parts.map { $0.ranges(of: "Ask the class").count } == [1, 1])
   }
@@ -98,7 +98,7 @@ import Testing
     let program = try JournalledProgram()
     program.type("2cO\"Same\n®3cO\"Same\n")
     try program.stopAndResume()
-    program.type("\"Changed\n" + folder.keys("export", "a.pbft"))
+    program.type(":note \"Changed\"\n" + folder.keys("export", "a.pbft"))
     #expect(
       try folder.text(of: "a.pbft").matches(of: #/Same|Changed/#).map(\.output) == [
         "Same", "Changed",

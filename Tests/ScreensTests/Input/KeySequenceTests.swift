@@ -250,6 +250,7 @@ import Testing
     driver.press(.right)
     for text in ["first", "second"] {
       driver.press(.character("\""))
+      driver.press(.control("u"))
       for character in text { driver.press(.character(character)) }
       driver.press(.enter)
       #expect(driver.model.history.note(at: driver.model.history.step) == text)

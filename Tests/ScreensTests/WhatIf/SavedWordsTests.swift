@@ -11,7 +11,7 @@ import Testing
   private func reloaded(_ history: History) throws -> History {
     let scenario = Scenario(configuration: history.world.configuration, lines: [])
     let text = SessionWriter.fileContents(
-      scenario, history, reached: [], screen: nil, program: "0.8")
+      scenario, history, reached: [], program: "0.8")
     return try SessionReader.read(text).history
   }
 

@@ -46,6 +46,8 @@ struct SessionReplay: Sendable {
   private var recordedLessonStops: [SessionWriter.LessonStop] = []
   /// The command being replayed, or nil if none is in progress.
   private var runningCommand: ResumableOperation?
+  /// Nil from the first line in format 7 on.
+  private var noteMigration: NoteMigration?
 
   /// Hashing the simulation's state takes about as long as running this many steps.
   private static let stateHashCostInSteps: Int = 100
@@ -57,6 +59,9 @@ struct SessionReplay: Sendable {
     lines = scenario.session?.lines ?? []
     lessonStopCount = scenario.lessonStopCount
     history = History(configuration, limit: limit, playedBy: node)
+    if let header = scenario.session?.header, header.formatVersion < 7 {
+      noteMigration = NoteMigration(for: scenario)
+    }
   }
 
   var isFinished: Bool { startedLineCount == lines.count && runningCommand == nil }
@@ -84,6 +89,7 @@ struct SessionReplay: Sendable {
   /// `remainingSteps` is a work budget. Running steps, starting a line and hashing the state all
   /// reduce it, possibly below zero.
   mutating func advance(for remainingSteps: inout Int) throws(Failure) {
+    defer { if isFinished { finishMigratingNotes() } }
     if runningCommand == nil {
       startedLineCount += 1
       remainingSteps -= 1
@@ -106,8 +112,14 @@ struct SessionReplay: Sendable {
 
   private mutating func beginReplayingLine(_ remainingSteps: inout Int) throws(Failure) {
     switch currentLine.entry {
-    case .checksum, .header, .screen, .partList: break
-    case .screenOfNote(let screen): history.setScreenOfNote(screen)
+    case .checksum, .screen, .saved, .partList: break
+    case .header(let header): if header.formatVersion >= 7 { finishMigratingNotes() }
+    case .note(let text, let screen):
+      do throws(CommandError) { try history.setNote(text, on: screen) } catch {
+        throw .commandRejected(error)
+      }
+    case .screenOfNote(let tab, let replica, let askedStep):
+      noteMigration?.addScreen(tab, replica, askedStep: askedStep, in: &history)
     case .stateHash(let step, _):
       remainingSteps -= Self.stateHashCostInSteps
       try verifyHash(atSavedStep: step)
@@ -132,10 +144,16 @@ struct SessionReplay: Sendable {
         toleratesDifferences
         ? replayAdapter.start(command, in: &history) : ResumableOperation(again: command)
     case .historyCommand(let command):
+      if case .note = command { noteMigration?.prepareForNote(in: &history) }
       runningCommand =
         toleratesDifferences
         ? replayAdapter.start(command, in: history) : ResumableOperation(command)
     }
+  }
+
+  private mutating func finishMigratingNotes() {
+    let stops: [ReachedLessonStop] = reachedLessonStops
+    noteMigration.take()?.assignNotes(to: stops, in: &history)
   }
 
   private mutating func verifyHash(atSavedStep savedStep: Int) throws(Failure) {

@@ -1,5 +1,6 @@
 package import Cells
 internal import Evidence
+internal import Simulation
 
 /// The size of the screen, and how much is shown on it.
 package struct Display: Sendable {
@@ -22,12 +23,16 @@ package struct Display: Sendable {
   package internal(set) var collapsesStatusMessages: Bool = true
   /// Whether the screen is drawn for a recording, whose viewer cannot press keys.
   var isForRecording: Bool = false
+  /// The user's own `pictureFlags`, while those of a stop's `screen` line stand in their place.
+  var flagsOfUser: Set<ShownScreen.Flag>?
 
   /// A copy with only the settings that are kept when another scenario is opened.
   var copyForNewScenario: Display {
-    Display(
+    var own: Display = self
+    own.pictureFlags = flagsOfUser ?? pictureFlags
+    return Display(
       size: size, isPlainMode: isPlainMode, wantsBigMode: wantsBigMode,
-      showsDetails: showsDetails, chosenPicture: chosenPicture)
+      showsDetails: own.showsDetails, chosenPicture: own.chosenPicture)
   }
 
   /// Whether big mode (the enlarged layout for projectors) is on, by the user's choice or because

@@ -1,4 +1,5 @@
 internal import Evidence
+internal import Scenarios
 package import Simulation
 
 /// A kind of data that a visible tab or window needs, and that is found by scanning the
@@ -26,6 +27,10 @@ package struct HistoryLookupCache: Sendable {
   var diagnoses: DiagnosisCache = DiagnosisCache()
   var messages: MessageDiagramLog = MessageDiagramLog()
   var diagram: CachedDiagram?
+  /// What is on the screen, if that decides which of the step's notes is shown.
+  @CopyOnWrite var screenOfNotes: ShownScreen?
+  /// The state at the latest note of a recording, from which the lines for the next note start.
+  @CopyOnWrite var stateAtLastNote: (position: HistoryPosition, world: World)?
   private(set) var messageCosts: MessageCostTracker = MessageCostTracker()
   private(set) var violations: EventArchive = EventArchive(of: .violations)
   private(set) var votes: VoteLog = VoteLog()

@@ -15,6 +15,8 @@ package struct ScenarioLibrary: Sendable {
   /// Whether the session is saved automatically, so that it is not lost when another file is
   /// opened.
   package var isAutosaved: Bool = true
+  /// Whether it is not, although the user has not turned that off.
+  package var isAutosaveFailing: Bool = false
 
   /// The names of the demos that show why a protocol rule is needed; nil if `demos` has none.
   var ruleDemoNames: [String]? {

@@ -1,4 +1,4 @@
-package import Language
+internal import Language
 package import Scenarios
 package import Simulation
 
@@ -7,8 +7,7 @@ package struct TeachingAids: Sendable {
   @CopyOnWrite package internal(set) var lesson: Lesson?
   /// The entry of the list that the lesson is.
   package internal(set) var shownEntry: PartList.ShownEntry?
-  /// The notes that the user has written in this session, the latest last.
-  package internal(set) var writtenNotes: [NoteIdentity] = []
+  @CopyOnWrite package internal(set) var writtenNotes: WrittenNotes = WrittenNotes()
   /// Whether the lesson is being exported as a part of a lecture.
   var isExportedPart: Bool = false
   /// Whether the last key was the one that quits, which a lecture needs twice.

@@ -17,6 +17,7 @@ package struct WorkQueue: Sendable {
   /// The number of simulation steps completed since the current operation, or batch of pasted
   /// lines, began.
   var completedStepCount: Int = 0
+  var typedAhead: TypedAhead = TypedAhead()
   @CopyOnWrite var currentWork: PendingWork?
   /// The search in progress, if any.
   ///

@@ -111,7 +111,7 @@ struct ClusterLayout {
     let size = logs.grid.size
     if size.gridRows(logCount: count) <= rest.rows {
       gridRegions = [take(size.gridRows(logCount: count))]
-    } else if scene.openOutcome != nil || scene.followsScript,
+    } else if scene.isAtOutcome || scene.followsScript,
       let folded = LogRows(scene, atMost: rest.rows - (scene.followsScript ? 1 : 2))
     {
       // The run is at rest, so folded logs do not change their places from step to step.

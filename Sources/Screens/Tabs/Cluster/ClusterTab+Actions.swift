@@ -16,7 +16,9 @@ enum ClusterAction: TabAction {
     case .swapDiagram:
       let layout: ClusterLayout = ClusterLayout(context.layout.tabContent, context.scene)
       let scene: Scene = context.scene
-      guard !scene.showsTitle, scene.stopPicture == nil, scene.pointedOverlap == nil else {
+      guard !scene.showsTitle, scene.stopPicture == nil, scene.pointedOverlap == nil,
+        scene.restoredQuorums == nil
+      else {
         return context.showError("this stop has no diagram")
       }
       guard layout.fitsDiagram else {

@@ -61,6 +61,6 @@ extension Scene {
   /// The facts would change too quickly to read during a run, and an outcome has its own subject.
   var showsFactsOfSelection: Bool {
     cursor.showsReplicaFacts && cursor.focus == .replicas && cursor.client == nil && !isRunning
-      && !followsScript && openOutcome == nil
+      && !followsScript && !isAtOutcome
   }
 }

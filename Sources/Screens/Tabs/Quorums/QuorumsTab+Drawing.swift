@@ -72,7 +72,9 @@ struct QuorumsDrawing: ClickableDrawing {
     let showsCost: Bool = region.rows >= 11 && scene.shownParts.cluster(.cost)
     let (messageCountArea, regionAboveCounts) = remainingRegion.split(bottom: showsCost ? 1 : 0)
     // The texts below the table are about one replica, which a stop must have chosen itself.
-    let hasTexts: Bool = !scene.followsScript || scene.lessonDisplay.selectedReplica != nil
+    let hasTexts: Bool =
+      !scene.followsScript
+      || scene.lessonDisplay.selectedReplica != nil && scene.screenOfStop == nil
     let tableHeight =
       content.prePrepareRows.count + content.replyRows.count
       + content.sections.reduce(0) { $0 + 1 + $1.rows.count }

@@ -14,9 +14,9 @@ extension QuorumsDrawing {
   /// Outside lessons, a table that keeps this many rows gives up one for the predicates.
   private static let minTableRows: Int = 9
 
-  /// The predicates could give away the answer to a question, and a lecture may not have defined them.
+  /// The predicates could give away the answer to a question.
   func showsPredicates(_ content: QuorumsContent) -> Bool {
-    content.hasVotes && scene.mayShow.answers && !scene.hasAudience
+    content.hasVotes && scene.mayShow.answers && scene.showsSentencesOfTab
   }
 
   /// Returns the rows that the predicates get of a region that they share with the table.

@@ -193,13 +193,12 @@ final class ViewChangePage {
   private func noteLayout(_ captions: ViewChangeCaptions, rows maxRows: Int) -> NoteLayout {
     var notes: [ViewChangeNote] = captions.notes(selecting: selectedSequence)
     // A stop or an outcome is the one text, unless the user asks about a sequence number.
-    if !scene.showsEvents {
+    if !scene.showsSentencesOfTab {
       notes.removeAll { $0.importance != .selectedSequence }
     }
     var layout: NoteLayout = NoteLayout(
       notes, width: size.columns, hint: "select a column to read about its request")
-    let eventRows: Int = CommentaryDrawing(scene: scene).leastRowCount(columns: size.columns)
-    var rows: Int = min(maxRows, BodyLayout.maxProseRows - eventRows)
+    var rows: Int = min(maxRows, scene.maxSentenceRows(columns: size.columns))
     layout.addNotes(upTo: .rejection, rows: &rows)
     layout.lengthenFates(rows: &rows)
     if !scene.display.isBigMode { layout.addNotes(upTo: .background, rows: &rows) }

@@ -12,7 +12,7 @@ extension ViewChangeDrawing {
     guard display.isLarge else { return 0 }
     let rowSize: LogRowSize = ViewChangePage.rowSize(of: table, rows: region.rows, in: world)
     // VR and Multi-Paxos have no check, tuple or resumed requests.
-    let sentenceRows: Int = scene.showsEvents || tab.tableSelection != nil ? 4 : 0
+    let sentenceRows: Int = scene.showsSentencesOfTab || tab.tableSelection != nil ? 4 : 0
     let otherRows: Int =
       world.supports(.certificates) ? ViewChangePage.rowsBesideReplicas : 9 + sentenceRows
     let rows: Int = region.rows - rowSize.gridRows(logCount: table.viewChangeRows.count) - otherRows

@@ -33,7 +33,7 @@ extension ViewChangeDrawing {
   ///
   /// A stop or an outcome has a text of its own, and gets a tuple only if the user selects one.
   func tupleLines(of table: ViewChangeTable, width: Int) -> [[Span]] {
-    guard scene.showsEvents || tab.tableSelection != nil,
+    guard scene.showsSentencesOfTab || tab.tableSelection != nil,
       let message = tab.selectedRow(in: table, scene)?.message
     else { return [] }
     let versions: [[[MessageTuple.Piece]]] = MessageTuple.Limits.all.map {

@@ -2,6 +2,7 @@ internal import Cells
 internal import Evidence
 internal import Explanations
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// The View change tab: a table of each replica's VIEW-CHANGE, the requests that the NEW-VIEW

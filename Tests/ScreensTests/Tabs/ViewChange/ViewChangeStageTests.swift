@@ -94,7 +94,7 @@ import Testing
 
   @Test func `a session reopens with the resumed requests selected`() throws {
     let driver = try ScreenDriver(pressing: Situation.crashedPrimary, "g g g g")
-    var screen = SavedScreen(tab: "view-change", replica: ReplicaID(0))
+    var screen = ShownScreen(tab: "view-change", replica: ReplicaID(0))
     driver.model.tabs[ViewChangeTab.self].save(to: &screen, in: driver.model)
     var tab = ViewChangeTab()
     tab.restore(screen, in: driver.model)
