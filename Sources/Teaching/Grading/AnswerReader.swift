@@ -104,15 +104,11 @@ struct AnswerReader {
   }
 
   private static func commands(in text: String, _ context: PromptContext) -> [PromptCommand] {
-    func read(_ text: String) -> [PromptCommand]? {
+    let commands: [PromptCommand]? =
       text.contains(";")
-        ? try? PromptCommand.interpret(text[...], in: context)
-        : PromptCommand.commands(meantBy: text, in: context)
-    }
-    // With a distance, as in `undo 3 steps`, the word means `back`.
-    let commands =
-      read(text) ?? (text.contains("undo") ? read(text.replacing("undo", with: "back")) : nil)
-    return commands?.map(\.meaningInWrittenAnswer) ?? []
+      ? try? PromptCommand.interpret(text[...], in: context)
+      : PromptCommand.commands(meantBy: text, in: context)
+    return commands ?? []
   }
 
   /// Returns the readings of a line that is not a command that a submission can run.
@@ -184,9 +180,8 @@ struct AnswerReader {
     let context: PromptContext = PromptContext(world)
     let text: String = AnswerLine(written.text, in: context).text
     do throws(LanguageError) {
-      let later = try PromptCommand.interpret(text[...], in: context).dropFirst()
-      // How far `undo` and `redo` go depends on the earlier commands too.
-      if later.allSatisfy({ $0 == $0.meaningInWrittenAnswer }) { return [written] }
+      _ = try PromptCommand.interpret(text[...], in: context)
+      return [written]
     } catch {
       guard error.kind == .dependsOnState else { return [written] }
     }

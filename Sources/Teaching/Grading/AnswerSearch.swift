@@ -8,6 +8,8 @@ struct AnswerSearch {
     let grade: Grade
     /// The position of the first line that was read.
     let start: Int
+    /// Whether it ends at an impossible command, which the program would only have refused.
+    let endsWithRefusal: Bool
     fileprivate let choices: [Int]
   }
 
@@ -30,10 +32,12 @@ struct AnswerSearch {
   private static let workForOtherText: Int = 10
   /// A long line costs one unit of work for this many bytes.
   private static let bytesPerWork: Int = 8
+  /// A reading costs one unit of work for this many steps.
+  private static let stepsPerWork: Int = 200
 
   /// An answer that has been read up to some line.
   private struct PartialReading {
-    var run: SubmissionRun
+    var run: AnswerRun
     /// For each line so far, the index of the reading that was chosen.
     var choices: [Int] = []
     var warnings: [LineWarning] = []
@@ -48,7 +52,7 @@ struct AnswerSearch {
       hasCommands = hasCommands || !reading.actions.isEmpty
       isErrorTried =
         reading.actions.isEmpty && (isErrorTried || readings.contains { $0.error != nil })
-      run.play(reading.actions.map { Submission.Line(number: line, action: $0) })
+      run.play(reading.actions, ofLine: line)
       if let error = reading.error { run.stop(at: line, because: error) }
     }
   }
@@ -64,7 +68,7 @@ struct AnswerSearch {
       untriedLine = untriedLine ?? lines[start]
       return
     }
-    var pending: [PartialReading] = [PartialReading(run: SubmissionRun(exercise))]
+    var pending: [PartialReading] = [PartialReading(run: AnswerRun(exercise))]
     if start > 0 {
       pending[0].warnings = [
         LineWarning(line: lines[start].number, text: "skipped the earlier lines as another attempt")
@@ -75,7 +79,7 @@ struct AnswerSearch {
         let position: Int = start + partial.choices.count
         let line: Submission.WrittenLine = lines[position]
         guard position < Submission.maxCommands else {
-          partial.run.stop(at: line.number, because: SubmissionRun.tooLongMessage)
+          partial.run.stop(at: line.number, because: Submission.tooLongMessage)
           break
         }
         guard work <= Self.maxWork else {
@@ -101,7 +105,11 @@ struct AnswerSearch {
         }
         partial.choose(indices[0], of: readings, line: line.number)
       }
-      results.append(WholeReading(grade: finish(partial), start: start, choices: partial.choices))
+      work += partial.run.simulatedStepCount / Self.stepsPerWork
+      results.append(
+        WholeReading(
+          grade: finish(partial), start: start, endsWithRefusal: partial.run.isRefused,
+          choices: partial.choices))
     }
   }
 
@@ -127,7 +135,7 @@ struct AnswerSearch {
   }
 
   private func finish(_ partial: PartialReading) -> Grade {
-    var run: SubmissionRun = partial.run
+    var run: AnswerRun = partial.run
     if !partial.hasCommands {
       run.stop(at: 1, because: "the file has no commands; expected one command on each line")
     }

@@ -44,17 +44,37 @@ extension Exercise {
     return result
   }
 
-  func grade(running lines: [Submission.Line], named name: String) -> Grade {
+  /// Grades a submission with this exercise's seed, which may replace that of the `original` exercise.
+  ///
+  /// The result is marked for review if the original seed gives more, as the student may have used it.
+  package func grade(
+    _ submission: Submission, comparedWith otherFiles: [Submission], and original: Exercise
+  ) -> Grade {
+    var result: Grade = grade(submission, comparedWith: otherFiles)
+    let isReseeded: Bool = history.world.configuration != original.history.world.configuration
+    guard isReseeded, !result.hasFullMarks else { return result }
+    let points: Int = original.grade(submission).points
+    if points > max(result.points, result.review?.otherPoints ?? 0) {
+      result.review = Grade.Review(
+        line: result.submissionError?.line ?? 1,
+        reason: "the answer earns more with the exercise's own seed", points: result.points,
+        otherPoints: points)
+    }
+    return result
+  }
+
+  /// Returns the grade of a student who gives no command, and pauses after each of these times.
+  func grade(waiting times: [Duration] = [], named name: String) -> Grade {
     var run: SubmissionRun = SubmissionRun(self)
-    run.play(lines)
-    return run.grade(named: name)
+    run.play(times.map { SubmittedSession.StudentMove(line: 1, action: .wait($0), endStep: 0) })
+    return run.gradeAndStepCount(named: name).grade
   }
 
   /// Returns the grade for a submission that cannot be run.
   ///
   /// The score equals that of an empty submission, and `problem` is given as the reason.
   func gradeForInvalidSubmission(_ name: String, _ problem: Grade.SubmissionError) -> Grade {
-    var grade: Grade = grade(running: [], named: name)
+    var grade: Grade = grade(named: name)
     grade.submissionError = problem
     return grade
   }
@@ -111,11 +131,10 @@ extension Exercise {
     let start: Instant = history.world.now
     let instants: [Instant] = assignment.goals.flatMap(\.condition.instants)
       .filter { $0 > start && $0 <= start + assignment.timeLimit }.sorted()
-    let waitCommands: [Submission.Line] = zip([start] + instants, instants).map { from, to in
-      let waitDuration: Duration = Duration(microseconds: to.microseconds - from.microseconds)
-      return Submission.Line(number: 1, action: .command(.run(waitDuration)))
+    let times: [Duration] = zip([start] + instants, instants).map { from, to in
+      Duration(microseconds: to.microseconds - from.microseconds)
     }
-    let results: [Grade.Goal] = grade(running: waitCommands, named: "").goals
+    let results: [Grade.Goal] = grade(waiting: times, named: "").goals
     let lineNumbers: [Int] = scenario.lines.dropFirst(scenario.exercise?.line ?? 0).compactMap {
       line in
       switch line.statement {

@@ -28,13 +28,13 @@ extension Exercise {
     let reader: AnswerReader = AnswerReader(commandLines)
 
     func grade(preferring variant: Variant) -> Grade {
-      var (run, warnings): (SubmissionRun, [LineWarning]) = (SubmissionRun(self), [])
+      var (run, warnings): (AnswerRun, [LineWarning]) = (AnswerRun(self), [])
       for line in lines.prefix(readings.count) where run.problem == nil {
         let choices: [AnswerReader.Reading] =
           variant(line).map { [$0] }
           ?? reader.readings(of: line, in: run.history.world, searchesSentences: false)
         let reading: AnswerReader.Reading = choices.first(where: \.skipsLine) ?? choices[0]
-        run.play(reading.actions.map { Submission.Line(number: line.number, action: $0) })
+        run.play(reading.actions, ofLine: line.number)
         if let error = reading.error { run.stop(at: line.number, because: error) }
         warnings += reading.warnings
         if let refusal = run.resumeAfterRefusal() {

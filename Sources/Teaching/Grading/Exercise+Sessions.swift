@@ -17,12 +17,10 @@ extension Exercise {
       || ExerciseIdentity(session.scenario) == ExerciseIdentity(scenario)
   }
 
-  /// The steps that may be simulated for all branches of a session.
-  private static let maxStepsOfSession: Int = 25 * Attempt.maxSteps
   /// What a short branch counts for, so that the number of branches is limited too.
   private static let leastStepsOfBranch: Int = 1_000
 
-  /// Returns the grade of the session's best branch; of equal ones, the first counts.
+  /// Returns the grade of the session's best branch.
   func grade(_ session: SubmittedSession, named name: String) -> Grade {
     guard matchesScenario(of: session) else {
       let kind: String = session.scenario.exercise == nil ? "scenario" : "exercise"
@@ -32,15 +30,35 @@ extension Exercise {
         + "hand in a session of \"\(title)\", or its commands, one on each line"
       return gradeForInvalidSubmission(name, Grade.SubmissionError(line: 1, text: text))
     }
+    let seed: UInt64 = session.scenario.configuration.seed
+    let branches = session.branches.lazy.map {
+      SubmittedSession.Branch(
+        name: $0.name, moves: withMessageDescriptions($0.moves, recordedWith: seed))
+    }
+    var result: Grade = grade(bestOf: branches, named: name)
+    guard !result.hasFullMarks else { return result }
+    result.submissionError =
+      result.submissionError ?? session.problem.map(Grade.SubmissionError.init)
+    if ExerciseIdentity(session.scenario) != ExerciseIdentity(scenario) {
+      result.markForReview(
+        line: 1, reason: "the session has another setup or other goals than the exercise")
+    }
+    return result
+  }
+
+  /// Returns the grade of the best branch; of equal ones, the first counts.
+  func grade(bestOf branches: some Sequence<SubmittedSession.Branch>, named name: String) -> Grade {
     var best: Grade?
     var doubt: String?
-    var stepsLeft: Int = Self.maxStepsOfSession
-    for branch in session.branches {
+    var stepsLeft: Int = SubmissionRun.maxSteps
+    for branch in branches {
       guard stepsLeft > 0 else {
-        doubt = "the session has too many branches to try them all"
+        doubt = doubt ?? "the session has too many branches to try them all"
         break
       }
-      let run: SubmissionRun = replay(branch.moves, of: session)
+      var run: SubmissionRun = SubmissionRun(self, maxSteps: stepsLeft)
+      run.play(branch.moves)
+      if run.isOutOfSteps { doubt = "the session is too long to replay it all" }
       var (grade, stepCount) = run.gradeAndStepCount(named: name)
       stepsLeft -= max(stepCount, Self.leastStepsOfBranch)
       grade.branch = branch.name
@@ -50,49 +68,28 @@ extension Exercise {
       }
       if grade.points > best?.points ?? -1 { best = grade }
     }
-    var result: Grade = best ?? grade(running: [], named: name)
-    result.submissionError =
-      result.submissionError ?? session.problem.map(Grade.SubmissionError.init)
-    if ExerciseIdentity(session.scenario) != ExerciseIdentity(scenario) {
-      doubt = "the session has another setup or other goals than the exercise"
-    }
+    var result: Grade = best ?? grade(named: name)
     if let doubt { result.markForReview(line: 1, reason: doubt) }
     return result
-  }
-
-  private func replay(_ moves: [SubmittedSession.StudentMove], of session: SubmittedSession)
-    -> SubmissionRun
-  {
-    let lines: [Submission.Line] = moves.compactMap { move in
-      switch move.action {
-      case .steps(let count): Submission.Line(number: move.line, action: .steps(count))
-      case .wait(let time): Submission.Line(number: move.line, action: .command(.run(time)))
-      case .command(let command): Submission.Line(number: move.line, action: .command(command))
-      case .skipped: nil
-      }
-    }
-    var run: SubmissionRun = SubmissionRun(self, isSavedSession: true)
-    run.play(withMessageDescriptions(lines, recordedWith: session.scenario.configuration.seed))
-    return run
   }
 
   /// Replaces message IDs such as `#31` with descriptions such as `COMMIT R1>R2`.
   ///
   /// Commands issued by keyboard shortcut are saved with message IDs, which depend on the random
   /// seed. The IDs are replaced only if the session's seed differs from the seed used for grading.
-  private func withMessageDescriptions(_ lines: [Submission.Line], recordedWith seed: UInt64)
-    -> [Submission.Line]
-  {
+  private func withMessageDescriptions(
+    _ moves: [SubmittedSession.StudentMove], recordedWith seed: UInt64
+  ) -> [SubmittedSession.StudentMove] {
     guard seed != history.world.configuration.seed,
       let exerciseWithSessionSeed = try? Exercise(scenario, seed: seed)
-    else { return lines }
-    var run: SubmissionRun = SubmissionRun(exerciseWithSessionSeed, isSavedSession: true)
-    return lines.map { line in
-      defer { run.play([line]) }
-      guard run.problem == nil, case .command(let command) = line.action else { return line }
-      return Submission.Line(
-        number: line.number,
-        action: .command(command.replacingIDsWithDescriptions(in: run.history.world)))
+    else { return moves }
+    var run: SubmissionRun = SubmissionRun(exerciseWithSessionSeed)
+    return moves.map { move in
+      defer { run.play([move]) }
+      guard run.problem == nil, case .command(let command) = move.action else { return move }
+      let described: Command = command.replacingIDsWithDescriptions(in: run.history.world)
+      return SubmittedSession.StudentMove(
+        line: move.line, action: .command(described), endStep: move.endStep)
     }
   }
 }

@@ -19,14 +19,19 @@ extension Exercise {
     let low: Int = search.results.map(\.grade.points).min() ?? 0
     let lowest: [AnswerSearch.WholeReading] = search.results.filter { $0.grade.points == low }
     // An error explains lost points. With full marks, the line was more probably a remark.
-    var grade: Grade =
-      (lowest.first { $0.start == 0 && $0.grade.hasFullMarks && $0.grade.submissionError == nil }
-      ?? lowest[0]).grade
-    if !grade.hasFullMarks,
+    let chosen: AnswerSearch.WholeReading =
+      lowest.first { $0.start == 0 && $0.grade.hasFullMarks && $0.grade.submissionError == nil }
+      ?? lowest[0]
+    var grade: Grade = chosen.grade
+    if !grade.hasFullMarks || chosen.endsWithRefusal,
       let plain = self.grade(plainCommandsOf: lines, search.firstReadings, named: name),
-      plain.hasFullMarks || plain.points > grade.points && search.lineThatChangesPoints == nil
+      plain.points != grade.points
     {
-      grade = plain
+      // The program goes on after a refusal, for better or for worse.
+      let isCertain: Bool =
+        search.lineThatChangesPoints == nil
+        && (plain.points > grade.points || chosen.endsWithRefusal)
+      if plain.hasFullMarks || isCertain { grade = plain }
     }
     func review(_ line: Submission.WrittenLine, _ reason: String, _ points: Int) -> Grade.Review {
       Grade.Review(line: line.number, reason: reason, points: grade.points, otherPoints: points)

@@ -31,7 +31,7 @@ package struct Exercise: Sendable {
     // Use simulated signatures: they give the same results, and real ones would take nearly all of
     // the grading time.
     setupScenario.configuration.scheme = .ideal
-    var player = ScenarioPlayer(setupScenario, limit: 10 * Attempt.maxSteps)
+    var player = ScenarioPlayer(setupScenario)
     try player.play()
     if let failedOutcome = player.outcomes.first(where: { !$0.passed }) {
       throw LanguageError(

@@ -33,10 +33,10 @@ enum LineKind: Sendable {
   /// Classifies a line that has no list marker; `command` is its meaning at the prompt, if any.
   init(of line: String, meaning command: PromptCommand?, in context: PromptContext) {
     let words: [String] = line.split(whereSeparator: \.isWhitespace).map(String.init)
-    let parsed: PromptCommand? = try? PromptCommand(parsing: line, in: context.vocabulary)
-    let isCanonical: Bool = parsed != nil && parsed == parsed?.meaningInWrittenAnswer
+    let isCanonical: Bool = (try? PromptCommand(parsing: line, in: context.vocabulary)) != nil
     switch command {
     case .screen(.withoutArguments(.play)): self = .playback
+    case .screen(.withoutArguments(.undo)), .screen(.withoutArguments(.redo)): self = .doubtful
     case .screen(.withoutArguments(.replay)), .screen(.withoutArguments(.newSession)),
       .classroom(.reset, _):
       self = isCanonical ? .forbidden : .doubtful

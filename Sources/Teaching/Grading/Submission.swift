@@ -5,12 +5,6 @@ package import Simulation
 
 /// What a student hands in: commands, one on each line, or a saved session of the exercise.
 package struct Submission: Sendable {
-  /// An action, with the line of the submission that asks for it.
-  struct Line: Sendable {
-    let number: Int
-    let action: Action
-  }
-
   /// A line of a written answer.
   ///
   /// It is read just before it runs, because a word such as `primary` depends on the cluster's
@@ -46,6 +40,8 @@ package struct Submission: Sendable {
   ///
   /// All submissions run in one process, so none may take unlimited time or memory.
   static let maxCommands: Int = 1_000
+  static let tooLongMessage: String =
+    "the submission is too long (expected at most \(maxCommands) commands)"
   /// The maximum size of a submitted list of commands.
   private static let maxCommandListBytes: Int = 100_000
   /// The maximum size of a submitted file.
@@ -114,22 +110,14 @@ extension Submission.Action {
 
   var isJump: Bool { if case .jump = self { true } else { false } }
 
-  /// Whether `undo` goes back over all steps of the action.
-  var isUndoneWhole: Bool {
-    switch self {
-    case .command, .steps, .jump(.outcome), .jump(.navigation(.next)): true
-    case .jump: false
-    }
-  }
-
   /// Returns the actions of a line's commands; throws unless each is a simulation command or moves in time.
   static func actions(of commands: [PromptCommand]) throws(LanguageError) -> [Self] {
     try commands.map { command throws(LanguageError) in
-      switch command.meaningInWrittenAnswer {
+      switch command {
       case .statement(.command(let command)): return .command(command)
       case .statement(.historyCommand(.forward(let count))): return .steps(count)
       default:
-        if let jump = Submission.Jump(command.meaningInWrittenAnswer) { return .jump(jump) }
+        if let jump = Submission.Jump(command) { return .jump(jump) }
         throw LanguageError(
           line: 1, column: 1, problem: "`\(command.text)` is not allowed in a submission",
           expected: "step, run or a command that the task allows")

@@ -3,103 +3,63 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// Runs one student's submission in a separate copy of the exercise's cluster.
+/// Scores one branch of a student's work, by replaying it in a copy of the exercise's cluster.
 struct SubmissionRun {
+  /// The steps that may be replayed for all branches of a submission: hours of watching.
+  static let maxSteps: Int = 500_000
+
   private(set) var history: History
-  private(set) var attempt: Attempt
-  /// The problem that stopped the run; later lines are ignored.
+  private var attempt: Attempt
+  /// The problem that stopped the run; later moves are ignored.
   private(set) var problem: Grade.SubmissionError?
-  /// Whether the submission is a saved session.
-  private let isSavedSession: Bool
-  private var stepsLeft: Int = Attempt.maxSteps
+  private var stepsLeft: Int
   private var commandsLeft: Int = Submission.maxCommands
-  /// The steps that may still be simulated to find where jumps lead.
-  private var jumpStepsLeft: Int = 2 * Attempt.maxSteps
   /// The number of the line that began with each step.
   private var linesByStep: [Int: Int] = [:]
-  private var undoLog: UndoLog = UndoLog()
-  /// Whether `problem` is an impossible command, after which the prompt would accept others.
-  private var isRefused: Bool = false
-  private let initialAttempt: Attempt
   /// Whether `problem` is a command that the task forbids.
   private(set) var hasForbiddenCommand: Bool = false
 
-  init(_ exercise: Exercise, isSavedSession: Bool = false) {
+  init(_ exercise: Exercise, maxSteps: Int = maxSteps) {
     history = exercise.history
     attempt = Attempt(exercise.assignment, from: history)
-    (self.isSavedSession, initialAttempt) = (isSavedSession, attempt)
+    stepsLeft = maxSteps
   }
 
-  /// Runs the submission's lines until one fails.
-  mutating func play(_ lines: [Submission.Line]) {
-    for line in lines where problem == nil {
+  /// Whether `problem` is that the branch is too long to replay.
+  var isOutOfSteps: Bool { stepsLeft < 0 }
+
+  /// Replays the moves until one fails.
+  mutating func play(_ moves: [SubmittedSession.StudentMove]) {
+    for move in moves where problem == nil {
       let start: Int = history.step
-      problem = play(line.action).map { Grade.SubmissionError(line: line.number, text: $0) }
-      if history.step > start { linesByStep[start + 1] = line.number }
-      if line.action.isUndoneWhole { undoLog.record(from: start, in: history) }
+      problem = play(move.action).map { Grade.SubmissionError(line: move.line, text: $0) }
+      if history.step > start { linesByStep[start + 1] = move.line }
     }
   }
 
-  /// Ends the submission at a line, unless it has already ended.
-  mutating func stop(at line: Int, because reason: String) {
-    problem = problem ?? Grade.SubmissionError(line: line, text: reason)
-  }
-
-  /// Goes on after a command that was impossible, and returns its error.
-  mutating func resumeAfterRefusal() -> Grade.SubmissionError? {
-    defer { isRefused = false }
-    return isRefused ? problem.take() : nil
-  }
-
   /// Performs the action, and returns an error message if it fails.
-  private mutating func play(_ action: Submission.Action) -> String? {
+  private mutating func play(_ action: RecordedAction) -> String? {
     switch action {
     case .steps(let count):
       let failure: String? = runStepByStep(ResumableOperation(.forward(count)), "step \(count)")
       // A session saved with another random seed may have more steps than this run, so running out
       // of events is not an error.
-      return isSavedSession && history.world.nextEvent == nil ? nil : failure
-    case .jump(let jump):
-      do throws(CommandError) { return try perform(jump) } catch { return refuse(jump.text, error) }
+      return history.world.nextEvent == nil ? nil : failure
+    case .wait(let time): return play(.command(.run(time)))
+    case .skipped: return nil
     case .command(let command) where !command.countsTowardsCommandLimit:
       return runStepByStep(ResumableOperation(command), command.text)
     case .command(let command):
-      guard commandsLeft > 0 else { return Self.tooLongMessage }
+      guard commandsLeft > 0 else { return Submission.tooLongMessage }
       commandsLeft -= 1
       // A forbidden command is not even tried, because it could take any time or memory.
       if let reason = attempt.assignment.rejectionReason(for: command, in: history.world) {
-        // The prompt refuses an impossible command, so there it never ends an attempt.
-        isRefused = !command.isPlanned && history.world.validationError(for: command) != nil
-        hasForbiddenCommand = !isRefused
+        hasForbiddenCommand = true
         return "`\(command.text)`: \(reason)"
       }
       return runStepByStep(ResumableOperation(command), command.text)
     }
   }
-
-  private mutating func perform(_ jump: Submission.Jump) throws(CommandError) -> String? {
-    let (step, wait): (Int, Duration?) = try jump.destination(
-      in: history, undoLog, budget: &jumpStepsLeft)
-    guard step < history.step else {
-      return runStepByStep(ResumableOperation(.forward(step - history.step)), jump.text)
-        ?? wait.flatMap { runStepByStep(ResumableOperation(.run($0)), jump.text) }
-    }
-    guard step >= attempt.startStep else { throw CommandError("this is before the task") }
-    // As in a saved session, going back after the solution costs nothing.
-    guard !attempt.isSolved || attempt.commands.isEmpty else { return nil }
-    history.seek(step)
-    attempt = initialAttempt
-    attempt.updateProgress(from: history)
-    return nil
-  }
-
-  private mutating func refuse(_ command: String, _ error: CommandError) -> String {
-    isRefused = true
-    return "`\(command)`: \(error.description)"
-  }
-
-  static let tooLongMessage: String =
-    "the submission is too long (expected at most \(Submission.maxCommands) commands)"
 
   /// Runs the operation one step at a time, so that the goals are checked after each step.
   ///
@@ -110,20 +70,20 @@ struct SubmissionRun {
     -> String?
   {
     var resumableOperation: ResumableOperation = resumableOperation
-    while stepsLeft > 0 {
+    while true {
+      stepsLeft -= 1
+      guard !isOutOfSteps else { return "the run is too long to replay" }
       var stepBudget: Int = 1
       do throws(CommandError) {
         let isDone: Bool = try resumableOperation.proceed(in: &history, for: &stepBudget)
-        stepsLeft -= 1
         attempt.evaluateLatestStep(of: history)
         if let violation = attempt.restrictionViolation {
           hasForbiddenCommand = violation.command != nil
           return "`\(text())`: \(violation.text)"
         }
         if isDone { return nil }
-      } catch { return refuse(text(), error) }
+      } catch { return "`\(text())`: \(error.description)" }
     }
-    return "`\(text())` exceeds the limit of \(Attempt.maxSteps) steps"
   }
 
   /// Returns the grade of the commands so far, and the number of steps that were simulated for it.
@@ -138,6 +98,4 @@ struct SubmissionRun {
     }
     return (grade, max(score.history.step, history.step) - attempt.startStep)
   }
-
-  func grade(named name: String) -> Grade { gradeAndStepCount(named: name).grade }
 }

@@ -9,8 +9,8 @@ struct GradeCommand: ParsableCommand {
     commandName: "grade",
     abstract: "Grade submissions for an exercise.",
     discussion: """
-      A submission is a text file with one command on each line, or a saved session of the exercise, whose best \
-      branch counts. The commands count up to the first that the task forbids. Each submission runs in its own \
+      A submission is a text file with one command on each line, or a saved session of the exercise. In both, the \
+      best branch counts. The commands count up to the first that the task forbids. Each submission runs in its own \
       simulation, in parallel with the others, and cannot read or write files.
 
       Each student gets one result. An unpacked download from Canvas, Moodle, Blackboard or Brightspace is \
@@ -58,17 +58,22 @@ struct GradeCommand: ParsableCommand {
       try named.builtIn.map { try parseScenario($0.text, of: $0.path) } ?? readScenario(named.path)
     let localFiles: [String] = named.builtIn == nil ? [named.path] : []
     let startMilliseconds: Int = Self.unixTimeMilliseconds
+    let original: Exercise
     let baseExercise: Exercise
     do throws(LanguageError) {
-      baseExercise = try Exercise(
-        scenario, seed: seedFrom.flatMap { $0 == "file" ? nil : Seed.derivedFromName($0) })
+      original = try Exercise(scenario)
+      baseExercise =
+        if let seedFrom, seedFrom != "file" {
+          try Exercise(scenario, seed: Seed.derivedFromName(seedFrom))
+        } else { original }
     } catch { throw fail("\(named.path): \(error)") }
     let students: [Student] = try students(of: baseExercise, ignoring: localFiles)
     let scenarioToReseed: Scenario? = seedFrom == "file" ? scenario : nil
     let results: [StudentResult] = [Int].concurrently(students.count) {
       index in
       ProgressLine.report("grading student \(index + 1) of \(students.count)")
-      return Self.grade(students[index], baseExercise, seeding: scenarioToReseed)
+      return Self.grade(
+        students[index], baseExercise, seeding: scenarioToReseed, original: original)
     }
     printNotes(results.flatMap(\.notes))
     for grade in results.map(\.grade) where !format.includesWarnings {
@@ -156,7 +161,7 @@ struct GradeCommand: ParsableCommand {
   /// Pass the exercise's `scenario` to give the student a random seed of their own, derived from
   /// the submitted file's name. With nil, `baseExercise` is used unchanged.
   private static func grade(
-    _ student: Student, _ baseExercise: Exercise, seeding scenario: Scenario?
+    _ student: Student, _ baseExercise: Exercise, seeding scenario: Scenario?, original: Exercise
   )
     -> StudentResult
   {
@@ -168,7 +173,7 @@ struct GradeCommand: ParsableCommand {
         exercise = try Exercise(scenario, seed: Seed.derivedFromName(chosenSubmission.resultName))
       }
       grade = exercise.grade(
-        chosenSubmission.submission, comparedWith: chosenSubmission.alternatives)
+        chosenSubmission.submission, comparedWith: chosenSubmission.alternatives, and: original)
     } catch {
       let problem: String = "the exercise does not run with this submission's seed: \(error)"
       grade = baseExercise.grade(Submission(chosenSubmission.submission.name, unreadable: problem))

@@ -25,7 +25,7 @@ import Testing
     "FileFormats": ["PBFT", "Simulation", "Language", "Cells"],
     "Teaching": [
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",
-      "FileFormats", "Dispatch",
+      "Search", "FileFormats", "Questions", "Dispatch",
     ],
     "Questions": [
       "PBFT", "Simulation", "Evidence", "Language", "PromptLanguage", "Explanations", "Scenarios",

@@ -10,28 +10,8 @@ import Testing
 @Suite struct `Moves in time in a submission` {
   private static let lines = [
     "outcome", "round", "phase", "forward", "next view", "step 3", "run 30ms", "back", "back round",
-    "back 10ms", "crash R0", "isolate R1", "heal", "request bob get x",
+    "back 10ms", "crash R0", "isolate R1", "heal", "request bob get x", "undo", "undo", "redo",
   ]
-
-  @Test(arguments: [
-    ("step 8\nundo", 0), ("step 8\nundo\nredo", 8), ("step 8\nback\nundo", 6),
-    ("step 8\nundo that", 7),
-    ("step 8\nundo-last", 7), ("step 8\nundo 3 steps", 5), ("step 2\nstep 8; undo", 2),
-  ])
-  func `undo and redo only move in time`(text: String, steps: Int) throws {
-    let exercise = try Exercise(
-      Scenario(parsing: "request alice get x\ntask \"t\"\ngoal R2 crashed\n"))
-    var run = SubmissionRun(exercise)
-    for line in text.split(separator: "\n") {
-      let written = Submission.WrittenLine(number: 1, text: String(line))
-      for part in AnswerReader.separatingDependentCommands(of: written, in: run.history.world) {
-        let readings = AnswerReader([]).readings(
-          of: part, in: run.history.world, searchesSentences: false)
-        run.play(readings[0].actions.map { .init(number: 1, action: $0) })
-      }
-    }
-    #expect(run.history.step == exercise.history.step + steps)
-  }
 
   @Test(arguments: [
     "world n=4", "world n=16", "world auth=macs", "world protocol=vr", "world protocol=paxos",
@@ -55,16 +35,17 @@ import Testing
         .dropFirst()
       try #require(typed.count == lines.count, "\(output)")
 
-      var run = SubmissionRun(exercise)
+      var run = AnswerRun(exercise)
       // Only plain mode can go back to before the task.
-      for (line, step) in zip(lines, typed).prefix(while: { $1 >= exercise.history.step }) {
+      let steps = zip(lines, typed).prefix { $1 >= exercise.history.step }
+      for (number, (line, step)) in steps.enumerated() {
         let actions: [Submission.Action] =
           line == "forward"
           ? [.jump(.significantEvent)]
           : AnswerReader([]).readings(
             of: .init(number: 1, text: line), in: run.history.world, searchesSentences: false)[0]
             .actions
-        run.play(actions.map { .init(number: 1, action: $0) })
+        run.play(actions, ofLine: number)
         _ = run.resumeAfterRefusal()
         guard run.history.step == step else {
           fail("`\(line)` leads to step \(run.history.step): \(Array(zip(lines, typed)))", seed)

@@ -51,7 +51,7 @@ import Testing
         "heal\ncrash R1\nrestart R1", 4,
         "line 3: `restart R1`: this is command 3, but the limit is 2"
       ),
-      ("run 100000s\nrun 100000s\nrun 100000s", 0, "exceeds the limit of 20000 steps"),
+      ("run 100000s\nrun 100000s\nrun 100000s", 0, "exceeds the limit of 100000 steps"),
     ] as [(String, Int, String?)])
   func `grading scores a student's commands and reports the first invalid one`(
     text: String, points: Int, problem: String?
