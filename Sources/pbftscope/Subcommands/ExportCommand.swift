@@ -24,11 +24,14 @@ struct ExportCommand: ParsableCommand {
         .cast   A recording of the screen for asciinema
         .pbft   A lecture of a session's lesson and questions
 
+      `--format handout` writes the students' copy of an exercise or a lecture, without solutions, speaker notes and comments.
+
       If a command of the scenario is impossible, the run is exported without it and the exit code is 2.
 
       EXAMPLES:
         pbftscope export 4-equivocation -o lesson.html
         pbftscope export 1-normal-case --seq 1 -o figure.svg
+        pbftscope export task.pbft --format handout -o students.pbft
         pbftscope export --course -o site
       """)
 
@@ -44,7 +47,10 @@ struct ExportCommand: ParsableCommand {
   var output: String?
 
   @Option(help: "The format, whatever the extension. `animation` is a recording as an SVG image.")
-  var format: ExportFormat?
+  var format: Format?
+
+  @Flag(help: "Keep the hints of a handout that contain the solution.")
+  var keepHints: Bool = false
 
   @Option(help: ArgumentHelp("Start at this step.", valueName: "step"))
   var from: Int?
@@ -82,6 +88,9 @@ struct ExportCommand: ParsableCommand {
 
   func run() throws {
     var options: ExportOptions = try makeOptions()
+    guard !keepHints || format == .handout else {
+      throw fail("--keep-hints: only a handout leaves out hints; add --format handout")
+    }
     if course { return try exportCourse(options) }
     guard let file else {
       throw fail(
@@ -89,10 +98,11 @@ struct ExportCommand: ParsableCommand {
       )
     }
     let output: String? = output == "-" ? nil : output
+    if format == .handout { return try exportHandout(of: file, to: output, options) }
     if format == nil, let output, ExportFormat.isLecture(path: output) {
       return try exportLecture(of: file, to: output, options)
     }
-    guard let format = format ?? output.flatMap(ExportFormat.init(path:)) else {
+    guard let format = options.format ?? output.flatMap(ExportFormat.init(path:)) else {
       throw fail(
         output.map { "--output \($0): \(ExportFormat.unknownExtensionHelp)" }
           ?? "expected --output with a name such as run.html, or --format to print to stdout")
@@ -128,7 +138,7 @@ struct ExportCommand: ParsableCommand {
     try write(ExportJob(lectureOf: model, to: output, options: options), of: file, to: outputFile)
   }
 
-  private func write(_ job: ExportJob, of file: String, to outputFile: OutputFile?) throws {
+  func write(_ job: ExportJob, of file: String, to outputFile: OutputFile?) throws {
     let result: RunExporter.Output
     do {
       result = try job.run {
@@ -136,21 +146,22 @@ struct ExportCommand: ParsableCommand {
         return true
       }
     } catch { throw fail("\(file): \(error)") }
-    if let outputFile {
-      outputFile.write(result.text)
-      try outputFile.finishAndReport()
-    } else {
-      try LineWriter.print(text: result.text.dropLast())
-    }
+    try write(result.text, to: outputFile)
     if let warning = result.warning {
       StandardStreams.writeMessage("pbftscope: \(file): \(warning)")
       if job.isOfList { throw ExitCode(2) }
     }
   }
 
+  func write(_ text: String, to outputFile: OutputFile?) throws {
+    guard let outputFile else { return try LineWriter.print(text: text.dropLast()) }
+    outputFile.write(text)
+    try outputFile.finishAndReport()
+  }
+
   private func makeOptions() throws -> ExportOptions {
     var options: ExportOptions = ExportOptions()
-    (options.format, options.firstStep, options.lastStep) = (format, from, to)
+    (options.format, options.firstStep, options.lastStep) = (format?.ofRun, from, to)
     (options.branch, options.screenSize, options.includesBackgroundTraffic) = (
       branch, size, housekeeping
     )
@@ -198,6 +209,8 @@ struct ExportCommand: ParsableCommand {
       model.listParts(of: loadedRun)
       return model
     }
+    // A web page has the same parts as the lecture that is exported from the session.
+    if loadedRun.session != nil, format == .html { model.listParts(of: loadedRun) }
     model.workQueue.reportStep = ProgressLine.report(step:)
     var errors: [String] = loadedRun.session == nil ? model.playWholeLesson() : []
     errors = (errors + (model.lesson?.commandErrors ?? [])).uniqued()

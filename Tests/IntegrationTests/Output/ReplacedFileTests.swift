@@ -26,6 +26,9 @@ import Testing
     Writer(
       source: "ExportCommand", arguments: "export 1 -o o.pbft", output: "o.pbft", onUsersFile: .none
     ),
+    Writer(
+      source: "ExportCommand+Handout", arguments: "export exercises/2 --format handout -o o.pbft",
+      output: "o.pbft", onUsersFile: .none),
     Writer(source: "Shot", arguments: "shot 1 -o o.svg", output: "o.svg"),
     Writer(source: "RunCommand", arguments: "run 1 --trace o.jsonl", output: "o.jsonl"),
     Writer(
@@ -109,8 +112,7 @@ import Testing
     }
   }
 
-  @Test func `each older file gets the first free number, and the same bytes need no copy`() throws
-  {
+  @Test func `the newest copy has the highest number, and the same bytes need no copy`() throws {
     let scratch = try ScratchDirectory()
     try scratch.createFiles(["a.txt": "heal\n", "g.csv": "first", "g.csv.~2~": "taken"])
     let grade = "grade exercises/2 a.txt --format csv -o g.csv"
@@ -120,7 +122,7 @@ import Testing
     try scratch.createFiles(["g.csv": corrected])
     _ = try scratch.run(grade)
     #expect(
-      try (1...3).map { try scratch.text(of: "g.csv.~\($0)~") } == ["first", "taken", corrected])
+      try (2...4).map { try scratch.text(of: "g.csv.~\($0)~") } == ["taken", "first", corrected])
   }
 
   @Test func `saving again keeps the earlier session`() throws {
