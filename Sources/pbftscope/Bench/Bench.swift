@@ -69,6 +69,7 @@ struct Bench: ParsableCommand {
     measureRandomSimulations("soak")
     try measureAttackSearch("attack")
     try measureExport("export")
+    for count in [100, 300, 1_000] { try measureNotes("notes-\(count)x", count: count) }
     try measureScaling("scaling")
     guard names.all.contains(where: { only.isEmpty || $0.contains(only) }) else {
       let groups: Set<Substring> = Set(names.all.map { $0.prefix { $0 != "-" } })
