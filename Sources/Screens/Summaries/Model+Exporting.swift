@@ -1,4 +1,5 @@
 package import Cells
+internal import Evidence
 package import Explanations
 internal import Language
 internal import Scenarios
