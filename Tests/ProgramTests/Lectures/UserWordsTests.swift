@@ -86,7 +86,7 @@ import Testing
     #expect(try folder.export(&program).contains(#/(?s)say "Mine".*part own.pbft/#))
   }
 
-  @Test(arguments: ["®", "U", ":goto 1\n0"])
+  @Test(arguments: ["®", "U", ":back note\n"])
   func `the same note before two questions is in both`(wayBack: String) throws {
     var program = try HeadlessProgram()
     program.type("\"Ask the class\n2cO" + wayBack + ":note \"Ask the class\"\n3cO")
