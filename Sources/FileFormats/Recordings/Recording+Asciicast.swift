@@ -31,8 +31,10 @@ extension Recording {
   }
 
   /// A player may print the title and the markers, so they get a `?` where a frame does.
+  ///
+  /// A line break is part of the user's text, and does no harm.
   private static func printable(_ text: String) -> String {
-    let scalars = text.onOneLine.unicodeScalars.map { $0.canDisruptLayout ? "?" : $0 }
+    let scalars = text.unicodeScalars.map { $0.canDisruptLayout && $0 != "\n" ? "?" : $0 }
     return String(String.UnicodeScalarView(scalars))
   }
 

@@ -19,13 +19,13 @@ import TmuxSupport
     #expect(try names(in: "far") == ["away", "q.pbft"] && names() == ["far", "input", "link"])
   }
 
-  @Test func `a recording has no control character of the user's`() throws {
-    try scratch.createFiles([
-      "a.pbft": "title \"T\\u{1b}[2J\"\nrequest alice get x\nnote \"N\\u{1b}[2J\"\nstep\n"
-    ])
+  @Test func `a recording keeps the user's line breaks, and no other control character`() throws {
+    let words = #""A\u{1b}[2J\nB""#
+    try scratch.createFiles(["a.pbft": "title \(words)\nrequest alice get x\nnote \(words)\nstep\n"])
     let lines = try scratch.run("export a.pbft --format cast").output.split(separator: "\n")
     let texts = lines.filter { $0.contains("\"title\"") || $0.contains(#/^\[[\d.]+, ?"m"/#) }
-    #expect(texts.count == 2 && texts.allSatisfy { $0.contains("[2J") && !$0.contains("u001") })
+    #expect(texts.count == 2)
+    for text in texts { #expect(text.contains(#"A?[2J\nB"#)) }
   }
 
   @Test func `on macOS, a file is flushed through the drive's cache`() throws {
