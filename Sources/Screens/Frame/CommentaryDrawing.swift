@@ -182,7 +182,7 @@ struct CommentaryDrawing: Drawing {
   /// Outside lessons it is the same at every step, so that the tab above stays in place.
   func noteRowCount(_ columns: Int) -> Int {
     guard !scene.isInLesson else { return noteSpans.wrapped(width: columns - 2).count }
-    let longestNote: String? = history.branches.lazy.flatMap(\.notes).map(\.text).max {
+    let longestNote: String? = history.branches.compactMap(\.longestNote).max {
       $0.utf8.count < $1.utf8.count
     }
     let noteRows: Int = spans(ofNote: longestNote).wrapped(width: columns - 2).count

@@ -17,7 +17,9 @@ public struct Branch: Sendable {
   /// The last step that this branch shares with its parent.
   public let forkStep: Int
   /// The notes attached to this branch's steps, in step order.
-  public internal(set) var notes: [Note] = []
+  public private(set) var notes: [Note] = []
+  /// The longest text among `notes`, for which a screen keeps room at every step.
+  package private(set) var longestNote: String?
   /// The questions that end on this branch, in step order.
   package internal(set) var questions: [AskedQuestion] = []
   /// The kinds of event that occurred at each step after the fork.
@@ -82,6 +84,17 @@ public struct Branch: Sendable {
     self.eventFlagsByStep.append(stepFlags)
     if let view { enteredViews.append((end, view)) }
     cachedEndState = nil
+  }
+
+  /// Looks at the other notes only if the longest is among those that it replaces.
+  mutating func replaceNotes(at indices: Range<Int>, with new: [Note]) {
+    let replacesLongest: Bool = notes[indices].contains { $0.text == longestNote }
+    notes.replaceSubrange(indices, with: new)
+    if replacesLongest { longestNote = nil }
+    for note in replacesLongest ? notes : new
+    where note.text.utf8.count > longestNote?.utf8.count ?? 0 {
+      longestNote = note.text
+    }
   }
 }
 

@@ -33,16 +33,16 @@ extension History {
     let ofStep: Range<Int> = branches[owner].indicesOfNotes(at: step)
     let old: Int? = ofStep.first { branches[owner].notes[$0].isOn(screen) }
     let new: [Note] = text.isEmpty ? [] : [Note(step: step, text: text, on: screen)]
-    branches[owner].notes.replaceSubrange(
-      old.map { $0..<$0 + 1 } ?? ofStep.upperBound..<ofStep.upperBound, with: new)
+    let replaced: Range<Int> = old.map { $0..<$0 + 1 } ?? ofStep.upperBound..<ofStep.upperBound
+    branches[owner].replaceNotes(at: replaced, with: new)
   }
 
   /// Moves the only note of a step to another screen.
   package mutating func moveNote(at moment: Moment, to screen: ShownScreen?) {
     let owner: Int = indexOfBranch(storing: moment)
     guard let index = branches[owner].indicesOfNotes(at: moment.step).first else { return }
-    let text: String = branches[owner].notes[index].text
-    branches[owner].notes[index] = Note(step: moment.step, text: text, on: screen)
+    let moved = Note(step: moment.step, text: branches[owner].notes[index].text, on: screen)
+    branches[owner].replaceNotes(at: index..<index + 1, with: [moved])
   }
 }
 

@@ -216,6 +216,19 @@ import Testing
     }
   }
 
+  @Test func `a branch knows its longest note after each edit`() throws {
+    var history = try makeHistory()
+    let edits: [(step: Int, text: String, longest: String?)] = [
+      (3, "short", "short"), (5, "the longest", "the longest"), (7, "a middle", "the longest"),
+      (5, "cut", "a middle"), (7, "", "short"), (3, "", "cut"), (5, "", nil),
+    ]
+    for edit in edits {
+      history.seek(edit.step)
+      try history.perform(.note(edit.text))
+      #expect(history.branches[0].longestNote == edit.longest)
+    }
+  }
+
   // MARK: Breakpoints
 
   @Test
