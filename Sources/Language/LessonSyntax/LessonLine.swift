@@ -152,8 +152,7 @@ extension LessonLine {
       .allowedCommands, .limit, .hint, .solution, .omittedSolution, .presenterNote:
       true
     case .show, .focus, .bigMode, .storedValues, .omit, .terminalText, .highlight, .picture,
-      .screen,
-      .ask, .reveal, .freePlay, .task, .outcome, .questionMarker:
+      .screen, .ask, .reveal, .freePlay, .task, .outcome, .questionMarker:
       false
     }
   }

@@ -95,7 +95,8 @@ extension Parser {
     throws(LanguageError)
   {
     if let detail = ShownScreen.Detail(rawValue: name) {
-      return screen.details[detail] = try numberOfScreen()
+      screen.details[detail] = try numberOfScreen()
+      return
     }
     // Before format 7, clients and messages were bare numbers.
     let number: Int? = next.flatMap { Int($0.text) }

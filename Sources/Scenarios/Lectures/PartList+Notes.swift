@@ -74,7 +74,10 @@ extension PartList {
     guard let entry = holder(of: note), let index = index(of: entry.id),
       let range = entry.part.scenario.lineIndices(of: note)
     else { return }
-    if entry.isRecording, entry.notes == [note] { return allEntries[index].isDeleted = true }
+    if entry.isRecording, entry.notes == [note] {
+      allEntries[index].isDeleted = true
+      return
+    }
     allEntries[index].editScenario { scenario in
       let hasGeneratedTitle: Bool = scenario.title == scenario.titleFromFaults
       scenario.lines.removeSubrange(range)

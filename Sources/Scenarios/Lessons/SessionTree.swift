@@ -38,8 +38,7 @@ struct SessionTree: Sendable {
     case .skipped(let command): append(.skipped(command), line: line)
     case .reachedLessonStop(let stopNumber): lessonStopPositions[stopNumber] = position
     case .stateHash, .eventHash, .checksum, .header, .question, .screen, .note, .screenOfNote,
-      .saved,
-      .partList:
+      .saved, .partList:
       break
     case .historyCommand(let command):
       guard apply(command, line: line) else {

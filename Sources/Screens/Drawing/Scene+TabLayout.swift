@@ -7,7 +7,9 @@ internal import Simulation
 extension Scene {
   /// Whether a scenario with text is open, whose layout may change from stop to stop.
   var isInLesson: Bool {
-    screenOfStop?.flags.contains(.inLesson) ?? (lesson?.hasText == true || !pointedItems.isEmpty)
+    if let screenOfStop { return screenOfStop.flags.contains(.inLesson) }
+    if let lesson, lesson.hasText { return true }
+    return !pointedItems.isEmpty
   }
 
   var isAtOutcome: Bool { screenOfStop?.flags.contains(.atOutcome) ?? (openOutcome != nil) }
@@ -18,7 +20,11 @@ extension Scene {
   /// predicates of the Quorums tab.
   var showsSentencesOfTab: Bool {
     if let screenOfStop { return !screenOfStop.flags.contains(.noSentences) }
-    return tab == .quorums ? !hasAudience : tab != .viewChange || showsEvents
+    return switch tab {
+    case .quorums: !hasAudience
+    case .viewChange: showsEvents
+    default: true
+    }
   }
 
   /// Returns the rows that those sentences may take, of the few that all prose on the screen shares.

@@ -36,9 +36,9 @@ package struct Lesson: Sendable {
     hasAnswers = scenario.statements.contains(where: \.isAnswer)
     hasRounds = scenario.lessonStopLineIndices.enumerated().contains { [narrations] stop, line in
       let statement: Scenario.Statement = scenario.lines[line].statement
-      return statement == .lesson(.outcome(playsRounds: true))
-        || statement.isAnswer
-          && !(narrations[stop].isEmpty && scenario.remarks(onAnswerAt: line).isEmpty)
+      guard statement.isAnswer else { return false }
+      return statement == .lesson(.outcome(playsRounds: true)) || !narrations[stop].isEmpty
+        || !scenario.remarks(onAnswerAt: line).isEmpty
     }
     hasText =
       narrations.contains { !$0.isEmpty } || scenario.statements.contains { $0.picture != nil }

@@ -9,7 +9,8 @@ internal import Simulation
 extension Scene {
   /// Nil unless the open file is a lesson, and for a screen that was noted without regard to its other stops.
   var lessonPreview: LessonPreview? {
-    lesson?.isTaught == true && screenOfStop == nil ? lesson?.preview.value : nil
+    guard let lesson, lesson.isTaught, screenOfStop == nil else { return nil }
+    return lesson.preview.value
   }
 
   /// Whether the lesson's title stands in the place of the picture, because nothing has happened yet.

@@ -11,8 +11,8 @@ struct OpenOutcome: Sendable {
   static func staysOpen(for action: Action) -> Bool {
     switch action {
     case .addNote, .continueOrPause, .pageUpOrDown, .goBackInLesson, .explainProgress,
-      .enterBigMode,
-      .leaveBigMode, .listTurningPoints, .swapQuorums, .onTab(ClusterAction.swapDiagram):
+      .enterBigMode, .leaveBigMode, .listTurningPoints, .swapQuorums,
+      .onTab(ClusterAction.swapDiagram):
       true
     default: action.isGlobal
     }

@@ -86,11 +86,13 @@ extension Model {
     if let picture = settings?.picture {
       return StopPictureDrawing(scene: Scene(self), picture: picture).summary
     }
-    switch settings?.tabSelection {
-    case _ where settings?.highlights.contains(.cluster(.overlap)) == true: break
-    case nil, .cluster, .network, .diagram, .ladder, .compare: return nil
-    default: break
-    }
+    let pointsAtOverlap: Bool = settings?.highlights.contains(.cluster(.overlap)) ?? false
+    let tabHasTables: Bool =
+      switch settings?.tabSelection {
+      case nil, .cluster, .network, .diagram, .ladder, .compare: false
+      case .timeline, .quorums, .viewChange, .message, .rules: true
+      }
+    guard pointsAtOverlap || tabHasTables else { return nil }
     showForExport(stopIndex, at: moment)
     let scene: Scene = Scene(self, highlightsSelectedReplica: false)
     var summary: TabSummary? = scene.pointedOverlap?.summary ?? tabs[tab].summary(in: scene)

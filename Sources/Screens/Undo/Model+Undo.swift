@@ -47,12 +47,13 @@ extension Model {
   }
 
   private func name(of steps: ActionLog<UndoableScreen>.Steps) -> String {
-    let (start, end): (Int, Int) = (steps.start, steps.end)
     let (own, hasSetUp): ([Command], Bool) = actionLog.userCommands(of: steps, in: history)
-    let question: AskedQuestion? = history.latestQuestion.flatMap { $0.start == start ? $0 : nil }
+    let question: AskedQuestion? = history.latestQuestion.flatMap {
+      $0.start == steps.start ? $0 : nil
+    }
     guard display.isPlainMode else {
-      let parts = question.flatMap { $0.end <= end && !$0.parts.isEmpty ? $0.parts : nil }
-      let words = history.world(at: start).phrase(
+      let parts = question.flatMap { $0.end <= steps.end && !$0.parts.isEmpty ? $0.parts : nil }
+      let words = history.world(at: steps.start).phrase(
         for: parts ?? own.withoutSupportingRequests.map(QuestionPart.init))
       return "\"\(words)\"" + (hasSetUp ? " and its set-up" : "")
     }

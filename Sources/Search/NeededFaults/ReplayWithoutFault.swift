@@ -78,8 +78,10 @@ extension History {
   /// If the user had rewound, this stays near the same simulated time. It goes at least one step past
   /// the fork, because the two branches are identical up to there.
   package mutating func go(toReplay replayed: History, forkedAt fork: Int) {
-    let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (world.now, step == end, step <= fork)
+    let original: History = self
     self = replayed
-    if !isAtEnd { seek(max(isBeforeFork ? 0 : latestStep(notAfter: now), fork + 1)) }
+    guard original.step < original.end else { return }
+    let nearest: Int = original.step <= fork ? fork : latestStep(notAfter: original.world.now)
+    seek(max(nearest, fork + 1))
   }
 }

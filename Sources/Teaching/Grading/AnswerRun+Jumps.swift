@@ -19,7 +19,8 @@ extension AnswerRun {
       if let deletion = try undo.reverse(in: &history) { try history.perform(deletion) }
     case .outcome: try runToOutcome()
     case .navigation(let command):
-      var (operation, moved): (ResumableOperation, History) = (ResumableOperation(command), history)
+      var operation: ResumableOperation = ResumableOperation(command)
+      var moved: History = history
       var steps: Int
       repeat {
         steps = Self.stepsPerCheck

@@ -133,7 +133,8 @@ struct AnswerRun {
   private func branch(at index: Int) -> SubmittedSession.Branch {
     var onBranch: History = history
     if index != history.branch { onBranch.go(to: index, step: 0) }
-    var (step, line): (Int, Int) = (startStep, 1)
+    var step: Int = startStep
+    var line: Int = 1
     let moves = onBranch.recordedActions(after: startStep, upTo: onBranch.end).map { recorded in
       line = linesByStep[onBranch.storedPosition(ofStep: step + 1)] ?? line
       var action: RecordedAction = recorded

@@ -55,7 +55,8 @@ package struct Handout: Sendable {
     var isSolutionMarked: Bool = false
     for (index, line) in scenario.lines.enumerated() {
       if let next = scenario.assignment(at: index) {
-        (assignment, isSolutionMarked) = (next, false)
+        assignment = next
+        isSolutionMarked = false
       }
       switch line.statement {
       case .lesson(.presenterNote): speakerNoteCount += 1

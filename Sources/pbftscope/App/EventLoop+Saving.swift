@@ -46,12 +46,13 @@ extension EventLoop {
 
   private mutating func writeSession(to path: String) throws(FileError) -> FileRemarks {
     let old: SavedFiles.Contents? = savedFiles.contents(of: path)
+    let hadList: Bool = old?.hasList ?? false
     // While autosave fails, no journal has the notes of the earlier sessions.
-    let hasList: Bool = old?.hasList ?? false || cannotAutosave && model.parts.hasUsersWords
+    let hasList: Bool = hadList || (cannotAutosave && model.parts.hasUsersWords)
     let text: String = SessionFile.text(of: model, on: scenario, withList: hasList)
     let losesNothing: Bool = old?.work?.isPart(of: model.history) ?? false
     let backupRemark: String? = try SessionFile.save(
-      text, to: path, mayReplace: old != nil, keepsOldFile: !losesNothing || old?.hasList ?? false)
+      text, to: path, mayReplace: old != nil, keepsOldFile: !losesNothing || hadList)
     savedFiles.record(
       path, text: text, SavedFiles.Contents(work: SessionWork(model.history), hasList: hasList))
     if hasList { model.recordSaveOfList() } else { model.recordSaveOfSession() }

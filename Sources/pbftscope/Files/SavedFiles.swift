@@ -48,10 +48,9 @@ struct SavedFiles {
 
   /// Has the file that a resumed session was saved to, if that has not changed since.
   init(resuming session: Session, _ history: History) {
-    guard let saved = session.savedFile, case let path = expandingHome(saved.path),
-      let text = Self.text(of: path),
-      Self.hash(of: text) == saved.hash
-    else { return }
+    guard let saved = session.savedFile else { return }
+    let path: String = expandingHome(saved.path)
+    guard let text = Self.text(of: path), Self.hash(of: text) == saved.hash else { return }
     let hasList: Bool = (try? Scenario(parsing: text))?.session?.hasPartList ?? false
     let work: SessionWork? = session.mayHaveLostSavedWork ? nil : SessionWork(history)
     record(path, text: text, Contents(work: work, hasList: hasList))

@@ -12,11 +12,13 @@ extension ExportCommand {
     static let allValueStrings: [String] = ExportFormat.allValueStrings + ["handout"]
 
     init?(argument: String) {
-      guard
-        let format = argument == "handout"
-          ? .handout : ExportFormat(argument: argument).map(Self.run)
-      else { return nil }
-      self = format
+      if argument == "handout" {
+        self = .handout
+      } else if let format = ExportFormat(argument: argument) {
+        self = .run(format)
+      } else {
+        return nil
+      }
     }
 
     var ofRun: ExportFormat? { if case .run(let format) = self { format } else { nil } }

@@ -21,7 +21,8 @@ import TmuxSupport
 
   @Test func `a recording keeps the user's line breaks, and no other control character`() throws {
     let words = #""A\u{1b}[2J\nB""#
-    try scratch.createFiles(["a.pbft": "title \(words)\nrequest alice get x\nnote \(words)\nstep\n"])
+    try scratch.createFiles(["a.pbft": "title \(words)\nrequest alice get x\nnote \(words)\nstep\n"]
+    )
     let lines = try scratch.run("export a.pbft --format cast").output.split(separator: "\n")
     let texts = lines.filter { $0.contains("\"title\"") || $0.contains(#/^\[[\d.]+, ?"m"/#) }
     #expect(texts.count == 2)
