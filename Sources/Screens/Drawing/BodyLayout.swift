@@ -89,7 +89,8 @@ extension Scene {
     let commentary: CommentaryDrawing = CommentaryDrawing(scene: self)
     switch mainText {
     case .outcome: return 0
-    case .stop: return omitsDetails ? 0 : min(commentary.noteRowCount(bodyRegion.columns), 2)
+    case .stop where omitsDetails && !commentary.hasNoteOfScreen: return 0
+    case .stop: return min(commentary.noteRowCount(bodyRegion.columns), 2)
     case .instruction: return rowsAboveInstruction
     case .events:
       // Between two stops, the events take the rows of the lesson's text, so that nothing moves.

@@ -150,6 +150,12 @@ struct CommentaryDrawing: Drawing {
     return [Span(answer.progressLabel + " ", .muted)]
   }
 
+  /// Whether the user has written a note on this very screen, which no lesson may hide.
+  var hasNoteOfScreen: Bool {
+    guard let screen = scene.historyCache.screenOfNotes else { return false }
+    return history.note(at: history.step, on: screen) != nil
+  }
+
   /// The note of this screen; without one, free play names a note on another screen of the step.
   private var noteSpans: [Span] {
     guard let screen = scene.historyCache.screenOfNotes else {

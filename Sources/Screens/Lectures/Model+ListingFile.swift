@@ -54,14 +54,12 @@ extension Model {
   private mutating func listWork(withQuestions: Bool, exceptNotes listedTexts: [String]) {
     let original: History = history
     defer { history = original }
-    var otherTexts: Set<String> = Set(listedTexts)
-    for case .historyCommand(.note(let text)) in lesson?.scenario.statements ?? [] {
-      otherTexts.insert(text)
-    }
     for (index, branch) in original.branches.enumerated() {
-      let notesByStep: [Int: [Note]] = Dictionary(
-        grouping: branch.notes.filter { $0.screen != nil || !otherTexts.contains($0.text) },
-        by: \.step)
+      let unlisted: [Note] = branch.notes.filter { note in
+        if let lesson, lesson.hasWritten(note) { return false }
+        return note.screen != nil || !listedTexts.contains(note.text)
+      }
+      let notesByStep: [Int: [Note]] = Dictionary(grouping: unlisted, by: \.step)
       let asked: [AskedQuestion] = withQuestions ? branch.questions.filter(\.isAnswered) : []
       for step in Set(notesByStep.keys + asked.map(\.end)).sorted() {
         // Unlike `go`, `seek` continues from the current step.

@@ -34,6 +34,10 @@ package struct Lesson: Sendable {
     preview = Lazy { LessonPreview(scenario) }
     narrations = scenario.narrations(for: .screen)
     hasAnswers = scenario.statements.contains(where: \.isAnswer)
+    noteTexts = Set(
+      scenario.statements.compactMap {
+        if case .historyCommand(.note(let text)) = $0 { text } else { nil }
+      })
     hasRounds = scenario.lessonStopLineIndices.enumerated().contains { [narrations] stop, line in
       let statement: Scenario.Statement = scenario.lines[line].statement
       guard statement.isAnswer else { return false }
@@ -159,6 +163,8 @@ package struct Lesson: Sendable {
   let hasAnswers: Bool
   /// Whether one of those lines has several stops, which have a counter of their own.
   let hasRounds: Bool
+  /// The texts of its `note` lines.
+  private let noteTexts: Set<String>
   /// The text from which the usual height of the lesson panel is chosen.
   let longestNarration: String
 
@@ -186,6 +192,9 @@ package struct Lesson: Sendable {
 
   /// Whether the file is a lesson, and not only a list of commands.
   package var isTaught: Bool { hasText || !stopLineIndices.isEmpty }
+
+  /// Returns whether a note is from one of the scenario's `note` lines, and so is not the user's.
+  func hasWritten(_ note: Note) -> Bool { note.screen == nil && noteTexts.contains(note.text) }
 
   var isOver: Bool { nextLineIndex >= scenario.lines.count }
 

@@ -59,12 +59,24 @@ extension Model {
         resumableOperation = ResumableOperation(
           command, ignoring: userOnlyBreakpoints(on: segment), onOwnWay: segment.hasUserSteps)
       case .historyCommand(let command):
-        resumableOperation = ResumableOperation(command, ignoring: userOnlyBreakpoints(on: segment))
+        resumableOperation = ResumableOperation(
+          passingUsersNotes(command), ignoring: userOnlyBreakpoints(on: segment))
       }
       workQueue.currentWork = PendingWork(.lesson(segment), resumableOperation, in: history)
       return
     }
     try arriveAtLessonStop(segment)
+  }
+
+  /// A lesson marks steps with notes in order to return to them, so it must not stop at the user's.
+  private func passingUsersNotes(_ command: TimeCommand) -> TimeCommand {
+    guard let lesson, command == .previous(.note) || command == .next(.note) else { return command }
+    let marks: [Note] = history.notes(along: history.path(of: history.branch))
+      .filter(lesson.hasWritten)
+    let mark: Note? =
+      command == .next(.note)
+      ? marks.first { $0.step > history.step } : marks.last { $0.step < history.step }
+    return mark.map { .goTo(step: $0.step, branch: nil) } ?? command
   }
 
   /// Records a problem to show when the lesson next waits for the user.

@@ -5,10 +5,18 @@ internal import Simulation
 
 /// Writes, edits and removes the note on the current screen.
 extension Model {
-  /// The note of this screen, or else one that belongs to the whole step.
+  /// The notes of this step, without a lesson's own, to which its later lines may return.
+  private var editableNotes: [Note] {
+    let notes: [Note] = history.notes(at: history.step)
+    guard let lesson, lesson.isTaught else { return notes }
+    return notes.filter { !lesson.hasWritten($0) }
+  }
+
+  /// The editable note of this screen, or else one that belongs to the whole step.
   private var noteOnScreen: Note? {
-    guard !history.notes(at: history.step).isEmpty else { return nil }
-    return history.note(shownOn: screenOfNote)
+    let notes: [Note] = editableNotes
+    guard !notes.isEmpty else { return nil }
+    return history.note(shownOn: screenOfNote).flatMap { notes.contains($0) ? $0 : nil }
   }
 
   mutating func refreshScreenOfNotes() {
@@ -61,7 +69,7 @@ extension Model {
 
   /// `note ""` also works from another screen, if it is clear which note it means.
   private func onlyNoteOfStep() throws(InputRefusal) -> Note? {
-    let notes: [Note] = history.notes(at: history.step)
+    let notes: [Note] = editableNotes
     guard notes.count <= 1 else {
       throw InputRefusal("the notes of this step are on other screens; `next note` goes to them")
     }

@@ -45,6 +45,7 @@ import Testing
       let text = "Note \(places.count)."
       places[text] = program.place
       _ = program.note(text)
+      #expect(program.screen.text.contains(text))
     }
     #expect(places.count >= 60)
     _ = try folder.export(&program)
@@ -52,6 +53,34 @@ import Testing
     for (text, place) in places {
       #expect(stops.filter { $0.wordsOfStop.contains(text) }.map(\.place) == [place], "\(text)")
     }
+  }
+
+  @Test(arguments: ["back note", "back 9\nnext note"])
+  func `a lesson returns to its own note, and not to the user's`(lines: String) throws {
+    try folder.write(
+      "marks.pbft",
+      """
+      request alice get x
+      step 2
+      stop "A."
+      step 3
+      note "mark"
+      stop "B."
+      step 2
+      stop "C."
+      step 2
+      \(lines)
+      stop "D."
+
+      """)
+    var program = try HeadlessProgram()
+    program.type(folder.keys("open", "marks.pbft") + " \"One\n ")
+    let markedStep = program.model.history.step
+    program.type("\"Two\n \"Three\n ")
+    #expect(program.model.history.step == markedStep)
+    #expect(program.noteTexts == ["One", "mark", "Two", "Three"])
+    program.type(":note \"\"\n")
+    #expect(program.noteTexts.contains("mark"))
   }
 
   @Test func `two tabs at one step are two stops`() throws {
