@@ -103,7 +103,8 @@ extension Model {
       teachingAids.writtenNotes.identity(of: $0, in: history) != nil
         && $0.screen?.details[.stop] == nil
     }
-    if let lastNote, !(currentQuestion?.isAnswered ?? false) {
+    // A lesson that has gone on since that note is itself the part on the screen.
+    if let lastNote, lastNote.step >= stepOfLatestStop, !(currentQuestion?.isAnswered ?? false) {
       return lastNote.step < history.step
     }
     if let question = currentQuestion {

@@ -69,7 +69,8 @@ extension Model {
     target: HighlightTarget, missingItem: HighlightTarget
   )] {
     let targets: [HighlightTarget] = currentLessonDisplay.highlights
-    guard !targets.isEmpty else { return [] }
+    // The stop of a note has all the highlights of the lesson's stop, on whichever tab it was written.
+    guard !targets.isEmpty, currentLessonDisplay.screen == nil else { return [] }
     _ = update(.resize(display.size))
     finishHistoryScans()
     let model: Model = withPointedWords

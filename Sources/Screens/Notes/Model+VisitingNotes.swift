@@ -7,7 +7,8 @@ extension Model {
   mutating func visitNoteOfSameStep(for command: TimeCommand) throws(InputRefusal) -> Bool {
     guard let direction = command.directionOfNotes else { return false }
     let notes: [Note] = history.notes(at: history.step)
-    guard notes.count > 1 else { return false }
+    // Plain mode prints a step's only note on every screen.
+    guard notes.count > (display.isPlainMode ? 1 : 0) else { return false }
     let shown: Int? =
       presentation.visitedNote(in: history)
       ?? history.note(shownOn: screenOfNote).flatMap(notes.firstIndex)

@@ -87,6 +87,28 @@ import Testing
     #expect(try export(after: ["ZZQ", "M"]).lecture.map(\.model.tab) == [.quorums, .message])
   }
 
+  @Test(arguments: ["next", "back"])
+  func `a step's only note can be reached from another screen`(direction: String) throws {
+    var program = try HeadlessProgram()
+    program.type("Z\"Mine\n1:\(direction) note\n")
+    #expect(program.model.replica == ReplicaID(0))
+  }
+
+  @Test func `a lesson is still in the list after a note between two stops`() throws {
+    var program = try HeadlessProgram()
+    program.type(":open 1\n  l\"Mine\nl")
+    #expect(program.model.hasUnlistedRun)
+    program.type("   ")
+    #expect(!program.model.hasUnlistedRun)
+  }
+
+  @Test func `check has no warning for a note on another tab of a stop`() throws {
+    var program = try HeadlessProgram()
+    program.type(":open 1\n Q\"Mine\n")
+    #expect(try folder.export(&program).contains("screen quorums"))
+    #expect(try !folder.run("check export.pbft").contains("not visible"))
+  }
+
   @Test func `the diagram is about the request that was followed`() throws {
     let stops = try export(after: ["\\\\2gg"])
     #expect(stops.page.stops.map(\.diagramTitle) == ["Seq 2 in view 0"])
