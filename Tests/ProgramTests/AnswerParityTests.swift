@@ -13,7 +13,7 @@ import Testing
 @Suite struct `A written answer scores what its lines score in the program` {
   private static let otherLines = [
     "undo", "undo", "undo", "undo", "redo", "redo", "step", "step 5", "run 120ms", "run 3s",
-    "round",
+    "round", "retract",
     "outcome", "step 3\nback 2", "crash R0", "crash R3", "restart R0", "heal", "isolate R1",
     "fire R1 view-change", "request bob append x b", "equivocate R0 against R1",
     "crash R1; run 50ms", "crash R2; undo", "crash R1; isolate R2", "cut R3>*\nback",
@@ -31,7 +31,9 @@ import Testing
     let typed = lines.filter { line in
       var next = program
       _ = next.enter(line)
-      guard next.model.history.step >= exercise.history.step else { return false }
+      let history = next.model.history
+      let sharedStep = history.lastCommonStep(history.branch, exercise.history.branch)
+      guard min(history.step, sharedStep) >= exercise.history.step else { return false }
       program = next
       return true
     }
@@ -74,7 +76,8 @@ import Testing
   @Test(arguments: [
     ("crash R0|step|undo|heal", 5), ("crash R0|undo|redo|heal", 0),
     ("crash R0|crash R1|outcome|undo|heal", 5), ("crash R0|crash R1|undo|heal", 0),
-    ("rule prepared off|undo|heal", 5), ("undo|heal", 5),
+    ("rule prepared off|undo|heal", 5), ("undo|heal", 5), ("crash R0|retract|heal", 5),
+    ("crash R0|retract|undo|heal", 0),
   ])
   func `undo takes back a command, and not a step`(lines: String, points: Int) throws {
     let scores = try scores(of: lines.split(separator: "|").map(String.init), atExercise: 2)

@@ -17,6 +17,9 @@ extension AnswerRun {
     case .redo:
       let undo: ActionLog<Void>.Undo = try actionLog.takeLatestUndo(in: history)
       if let deletion = try undo.reverse(in: &history) { try history.perform(deletion) }
+    case .retract(let step):
+      try replayWithoutCommand(at: step)
+      actionLog.activity = .action(name: nil)
     case .outcome: try runToOutcome()
     case .navigation(let command):
       var operation: ResumableOperation = ResumableOperation(command)
@@ -45,12 +48,14 @@ extension AnswerRun {
         in: history, after: startStep, isBeforeCommand: history.upcomingCommand != nil)
     else { throw CommandError("there is nothing to undo") }
     actionLog.beginUndo(from: ActionLog.State(history.position, screen: ()), in: history)
-    guard case .steps(let steps) = target else { return try replayWithoutNextCommand() }
+    guard case .steps(let steps) = target else { return try replayWithoutCommand(at: nil) }
     try actionLog.undo(steps, in: &history)
   }
 
-  private mutating func replayWithoutNextCommand() throws(CommandError) {
-    var replay: ReplayWithoutFault = try ReplayWithoutFault(of: nil, in: history)
+  /// Without a step, this leaves out the next command if there is one, and otherwise the latest fault.
+  private mutating func replayWithoutCommand(at step: Int?) throws(CommandError) {
+    var replay: ReplayWithoutFault = try ReplayWithoutFault(of: step, in: history)
+    guard replay.forkStep >= startStep else { throw CommandError("this is before the task") }
     repeat { try spend(Self.stepsPerCheck) } while !replay.continueReplay(for: Self.stepsPerCheck)
     var builder: BranchBuilder = replay.branchBuilder(for: history)
     repeat { try spend(Self.stepsPerCheck) } while try !builder.build(maxSteps: Self.stepsPerCheck)

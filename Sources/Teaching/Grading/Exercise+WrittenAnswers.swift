@@ -49,6 +49,11 @@ extension Exercise {
       grade.review = review(
         line, "`\(line.text.excerpt)` was not understood, and could change the answer",
         grade.maxPoints)
+    } else if let index = search.firstReadings.firstIndex(where: { $0[0].needsReview }) {
+      let line: Submission.WrittenLine = lines[index]
+      grade.review = review(
+        line, "`\(line.text.excerpt)` was skipped, and could change the answer",
+        grade.hasFullMarks ? 0 : grade.maxPoints)
     }
     return grade
   }

@@ -10,6 +10,7 @@ extension Submission {
     /// Goes to the next event that changes protocol state, as `forward` does in plain mode.
     case significantEvent
     case undo, redo
+    case retract(step: Int?)
   }
 }
 
@@ -17,7 +18,7 @@ extension Submission.Jump {
   /// Returns whether a line is a command of plain mode that depends on its menu, its questions or its lesson.
   static func needsSession(_ line: String) -> Bool {
     ["backward", "previous", "reset", "take-back"].contains(line)
-      || ["play-answer", "retract", "what-if"].contains(line.prefix { $0 != " " })
+      || ["play-answer", "what-if"].contains(line.prefix { $0 != " " })
   }
 
   /// Reads a word that is a jump in plain mode.
@@ -33,6 +34,7 @@ extension Submission.Jump {
   init?(_ command: PromptCommand) {
     switch command {
     case .search(.outcome): self = .outcome
+    case .search(.replayWithoutCommand(let step)): self = .retract(step: step)
     case .screen(.withoutArguments(.undo)): self = .undo
     case .screen(.withoutArguments(.redo)): self = .redo
     case .statement(.historyCommand(let move)):
@@ -52,6 +54,7 @@ extension Submission.Jump {
     case .significantEvent: "forward"
     case .undo: "undo"
     case .redo: "redo"
+    case .retract(let step): SearchCommand.replayWithoutCommand(step: step).text
     }
   }
 }

@@ -51,10 +51,13 @@ import Testing
     #expect(grades.map(\.hasFullMarks) == [false, true])
   }
 
-  @Test(arguments: ["take-back", "retract", "reset", "what-if lose new"])
+  @Test(arguments: ["take-back", "reset", "what-if lose new"])
   func `a command that the grader cannot follow is marked`(line: String) throws {
     let grade = try grade("crash R0\n\(line)\ncrash R3", "01")
     #expect(grade.review?.otherPoints == 5, "\(grade)")
+    let solved = try self.grade("crash R3\n\(line)", "01")
+    #expect(solved.hasFullMarks)
+    #expect(solved.review?.otherPoints == 0)
   }
 
   @Test func `jumps cannot hold up the grader`() throws {
