@@ -45,8 +45,9 @@ extension Model {
   mutating func recordSolvedTask(_ attempt: Attempt) {
     guard attempt.assignment.isGraded else { return }
     recordSolution(commands: attempt.commands.count)
+    let solution: String = shortestSolutionText(attempt.assignment).map { " (\($0))" } ?? ""
     notice = Notice(
-      "solved with \(pluralised(attempt.commands.count, "command")) (\(shortestSolutionText(attempt.assignment)))"
+      "solved with \(pluralised(attempt.commands.count, "command"))" + solution
         + overallProgressSuffix)
   }
 
@@ -67,7 +68,9 @@ extension Model {
     return "; \(solvedCount) of \(exercises.count) exercises solved; \(hint(.nextExercise))"
   }
 
-  private func shortestSolutionText(_ assignment: Assignment) -> String {
+  /// Returns nil for a copy without the solution, such as a handout.
+  private func shortestSolutionText(_ assignment: Assignment) -> String? {
+    guard !assignment.solution.isEmpty else { return nil }
     let commands = assignment.solution.filter(\.countsTowardsCommandLimit).map(\.text)
     return commands.isEmpty
       ? "no command is needed"
@@ -76,9 +79,11 @@ extension Model {
 
   /// Shows the reference solution, but only once the user has solved the task.
   mutating func showSolution() throws(InputRefusal) {
-    guard let attempt = lesson?.assignmentProgress?.attempt, !attempt.assignment.solution.isEmpty
-    else {
+    guard let attempt = lesson?.assignmentProgress?.attempt else {
       throw InputRefusal("there is nothing to solve here")
+    }
+    guard !attempt.assignment.solution.isEmpty else {
+      throw InputRefusal("this file has no solution to show")
     }
     guard attempt.isSolved else {
       throw InputRefusal("solve the task first to see the solution; \(hint(.hints))")

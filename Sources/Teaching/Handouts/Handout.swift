@@ -79,6 +79,8 @@ package struct Handout: Sendable {
     -> Bool
   {
     guard let assignment else { return false }
+    let solution: [Command] = assignment.solution.filter(\.countsTowardsCommandLimit)
+    if solution.contains(where: { hint.containsAsWords($0.text) }) { return true }
     let exercise: Exercise? = (try? Exercise(scenario)).flatMap {
       $0.assignment.text == assignment.text ? $0 : nil
     }
@@ -91,13 +93,22 @@ package struct Handout: Sendable {
         return words.contains(client.description)
       }
     }
-    for case .command(let command) in actions
-    where command.countsTowardsCommandLimit && assignment.solution.contains(command) {
-      return true
-    }
+    for case .command(let command) in actions where solution.contains(command) { return true }
     guard let exercise, !actions.isEmpty else { return false }
     var run: AnswerRun = AnswerRun(exercise)
     run.play(actions, ofLine: 1)
     return run.grade(named: "").hasFullMarks
+  }
+}
+
+extension String {
+  /// Returns whether the text has a command's words, also directly beside punctuation or another script.
+  fileprivate func containsAsWords(_ command: String) -> Bool {
+    ranges(of: command).contains { range in
+      let neighbours: [Character?] = [
+        self[..<range.lowerBound].last, self[range.upperBound...].first,
+      ]
+      return !neighbours.compactMap(\.self).contains { $0.isASCII && ($0.isLetter || $0.isNumber) }
+    }
   }
 }

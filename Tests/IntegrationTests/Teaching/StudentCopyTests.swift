@@ -40,6 +40,24 @@ import Testing
     #expect(try scratch.run("check copy.pbft").status == 0)
   }
 
+  @Test func `a hint goes whatever touches its command, unless that makes another word`() throws {
+    let hints = ["Try *crash R1*.", "This—crash R1…", "Answer:crash R1!", "输入crash R1即可"]
+    let lines = (hints + ["Some gatecrash R1."]).map { "hint \"\($0)\"\n" }
+    try scratch.createFiles(["more.pbft": Self.exercise + lines.joined()])
+    let copy = try scratch.run("export more.pbft --format handout").output
+    for hint in hints { #expect(!copy.contains(hint)) }
+    #expect(copy.contains("gatecrash"))
+  }
+
+  @Test func `the copy claims nothing about the solution that it lacks`() throws {
+    try scratch.createFiles(["input": "\ncrash R2\nsolution\n"])
+    _ = try scratch.run("export task.pbft --format handout -o copy.pbft")
+    let output = try scratch.run("copy.pbft --plain < input").output
+    #expect(output.contains("solved with 1 command"))
+    #expect(!output.contains("no command is needed"))
+    #expect(output.contains("this file has no solution to show"))
+  }
+
   @Test func `an option keeps the hints, and another export keeps everything`() throws {
     let kept = try scratch.run("export task.pbft --format handout --keep-hints").output
     #expect(kept.contains("`:crash R1`") && !kept.contains("solution crash"))
