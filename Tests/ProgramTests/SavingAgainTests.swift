@@ -56,6 +56,29 @@ import Testing
     #expect(try folder.open("mine.pbft").titles == ["My title"])
   }
 
+  @Test func `a file with a list is copied aside only if saving would lose its words`() throws {
+    program.type("c" + folder.keys("save", "mine.pbft"))
+    try program.resume("\(folder.path)/mine.pbft")
+    program.type("O:parts rename 1 \"My title\"\n")
+    try program.resume()
+    try folder.write("input", "request bob get x\nsave mine.pbft\n")
+    #expect(try folder.run("mine.pbft --plain < input").contains("saved: "))
+    #expect(try savedFiles() == ["mine.pbft"])
+    try folder.write("input", "parts rename 1 \"Another\"\nsave mine.pbft\n")
+    _ = try folder.run("mine.pbft --plain < input")
+    #expect(try folder.text(of: "mine.pbft.~1~").contains("My title"))
+  }
+
+  @Test func `resuming a journal names the saved file if that has later work`() throws {
+    program.type("c" + folder.keys("save", "mine.pbft"))
+    try program.resume()
+    #expect(!notice.contains("mine.pbft"))
+    try program.resume("\(folder.path)/mine.pbft")
+    program.type("\"Later\n")
+    try program.resume()
+    #expect(notice.contains("mine.pbft has changed since"))
+  }
+
   @Test func `an automatic journal is never offered`() throws {
     program.type("c")
     try program.resume(try #require(program.folder.journals.first).path)

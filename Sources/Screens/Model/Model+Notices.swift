@@ -51,7 +51,7 @@ extension Model {
   }
 
   /// Adds text to the notice that is showing, so that an error from start-up is not lost.
-  mutating func appendNotice(_ text: String) {
+  package mutating func appendNotice(_ text: String) {
     guard let notice else { return self.notice = Notice(text, .lasting) }
     self.notice =
       notice.isError

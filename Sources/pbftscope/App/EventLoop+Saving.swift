@@ -46,15 +46,15 @@ extension EventLoop {
 
   private mutating func writeSession(to path: String) throws(FileError) -> FileRemarks {
     let old: SavedFiles.Contents? = savedFiles.contents(of: path)
-    let hadList: Bool = old?.hasList ?? false
     // While autosave fails, no journal has the notes of the earlier sessions.
-    let hasList: Bool = hadList || (cannotAutosave && model.parts.hasUsersWords)
+    let hasList: Bool = old?.list != nil || (cannotAutosave && model.parts.hasUsersWords)
     let text: String = SessionFile.text(of: model, on: scenario, withList: hasList)
-    let losesNothing: Bool = old?.work?.isPart(of: model.history) ?? false
+    let losesNothing: Bool = old?.isPart(of: model.history, model.parts) ?? false
     let backupRemark: String? = try SessionFile.save(
-      text, to: path, mayReplace: old != nil, keepsOldFile: !losesNothing || hadList)
-    savedFiles.record(
-      path, text: text, SavedFiles.Contents(work: SessionWork(model.history), hasList: hasList))
+      text, to: path, mayReplace: old != nil, keepsOldFile: !losesNothing)
+    let contents = SavedFiles.Contents(
+      work: SessionWork(model.history), list: hasList ? model.parts : nil)
+    savedFiles.record(path, text: text, contents)
     if hasList { model.recordSaveOfList() } else { model.recordSaveOfSession() }
     return FileRemarks(onBackup: backupRemark, onList: hasList ? nil : remarkOnOtherParts)
   }

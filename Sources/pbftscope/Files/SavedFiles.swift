@@ -1,6 +1,7 @@
 internal import Language
 internal import PBFT
 internal import Platform
+internal import Scenarios
 internal import Simulation
 
 /// The files that the `save` command may overwrite.
@@ -12,8 +13,14 @@ struct SavedFiles {
   struct Contents {
     /// All that the file has, or more; nil if that is not known.
     var work: SessionWork?
-    /// Whether the file has the list of parts too, as a journal does.
-    var hasList: Bool = false
+    /// The list of parts, if the file has that too, as a journal does.
+    var list: PartList?
+
+    /// Returns whether a session and its list have all this work and all these words.
+    func isPart(of history: History, _ parts: PartList) -> Bool {
+      guard let work, work.isPart(of: history) else { return false }
+      return list.map { $0.words.isSubset(of: parts.words) } ?? true
+    }
   }
 
   /// A file's state at one time.
@@ -41,8 +48,8 @@ struct SavedFiles {
   /// `version` is from before the file was read, so that a change since then is not overwritten.
   init(loading run: SessionFile.LoadedRun, from path: String, _ version: FileVersion?) {
     guard run.isSafeToOverwrite, let text = Self.text(of: path) else { return }
-    let hasList: Bool = run.session?.hasPartList ?? false
-    record(path, text: text, Contents(work: SessionWork(run.history), hasList: hasList))
+    let list: PartList? = run.journalledParts?.list
+    record(path, text: text, Contents(work: SessionWork(run.history), list: list))
     files[path]?.version = version
   }
 
@@ -51,9 +58,11 @@ struct SavedFiles {
     guard let saved = session.savedFile else { return }
     let path: String = expandingHome(saved.path)
     guard let text = Self.text(of: path), Self.hash(of: text) == saved.hash else { return }
-    let hasList: Bool = (try? Scenario(parsing: text))?.session?.hasPartList ?? false
+    let list: PartList? = (try? Scenario(parsing: text))?.session.flatMap {
+      JournalledPartList($0)
+    }?.list
     let work: SessionWork? = session.mayHaveLostSavedWork ? nil : SessionWork(history)
-    record(path, text: text, Contents(work: work, hasList: hasList))
+    record(path, text: text, Contents(work: work, list: list))
   }
 
   /// Records a file that has just been written with this text.
@@ -83,6 +92,13 @@ struct SavedFiles {
     var checksum: TextChecksum = TextChecksum()
     checksum.add(text)
     return checksum.finishBlock()
+  }
+}
+
+extension PartList {
+  /// The titles and captions of the parts, among which are the user's notes.
+  fileprivate var words: Set<String> {
+    Set(entries.flatMap { [$0.part.title] + $0.part.scenario.noteTexts })
   }
 }
 

@@ -112,8 +112,21 @@ struct Resume: ParsableCommand {
     // A resumed file of the user's is itself the one to save to.
     if journal.pathOfUsersFile == nil {
       eventLoop.savedFiles = SavedFiles(resuming: session, eventLoop.model.history)
+      if eventLoop.savedFiles.latest == nil, let remark = Self.remarkOnChangedFile(of: session) {
+        eventLoop.model.appendNotice(remark)
+      }
     }
     return eventLoop
+  }
+
+  /// Work under `resume FILE` goes to that file alone, so the journal that saved it lacks that work.
+  private static func remarkOnChangedFile(of session: Session) -> String? {
+    guard let saved = session.savedFile else { return nil }
+    let path: String = expandingHome(saved.path)
+    guard sizeOfRegularFile(path) != nil else { return nil }
+    let name: String = relativePath(of: path)
+    return
+      "\(name) has changed since this session used it; `\(resumeCommand(for: name))` continues that"
   }
 
   private func noSessionError(_ path: String) -> FileError {
