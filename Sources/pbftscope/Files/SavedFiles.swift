@@ -48,8 +48,7 @@ struct SavedFiles {
   /// `version` is from before the file was read, so that a change since then is not overwritten.
   init(loading run: SessionFile.LoadedRun, from path: String, _ version: FileVersion?) {
     guard run.isSafeToOverwrite, let text = Self.text(of: path) else { return }
-    let list: PartList? = run.journalledParts?.list
-    record(path, text: text, Contents(work: SessionWork(run.history), list: list))
+    record(path, text: text, Contents(work: SessionWork(run.history), reading: run.journalledParts))
     files[path]?.version = version
   }
 
@@ -58,11 +57,10 @@ struct SavedFiles {
     guard let saved = session.savedFile else { return }
     let path: String = expandingHome(saved.path)
     guard let text = Self.text(of: path), Self.hash(of: text) == saved.hash else { return }
-    let list: PartList? = (try? Scenario(parsing: text))?.session.flatMap {
-      JournalledPartList($0)
-    }?.list
+    let inFile: Session? = (try? Scenario(parsing: text))?.session
     let work: SessionWork? = session.mayHaveLostSavedWork ? nil : SessionWork(history)
-    record(path, text: text, Contents(work: work, list: list))
+    record(
+      path, text: text, Contents(work: work, reading: inFile.flatMap { JournalledPartList($0) }))
   }
 
   /// Records a file that has just been written with this text.
@@ -92,6 +90,14 @@ struct SavedFiles {
     var checksum: TextChecksum = TextChecksum()
     checksum.add(text)
     return checksum.finishBlock()
+  }
+}
+
+extension SavedFiles.Contents {
+  /// A part that could not be read is in the file alone, so not all its contents are known then.
+  fileprivate init(work: SessionWork?, reading journalled: JournalledPartList?) {
+    let isWhole: Bool = journalled?.warnings.isEmpty ?? true
+    self.init(work: isWhole ? work : nil, list: journalled?.list)
   }
 }
 
