@@ -70,6 +70,16 @@ struct Resume: ParsableCommand {
     -> EventLoop
   {
     let (journalFile, recoveredSession) = try recover(folder, limit, preferences)
+    return try makeEventLoop(
+      continuing: recoveredSession, in: journalFile, folder, limit, preferences)
+  }
+
+  /// The model and the loop are large, so they must not be on the stack while the file is parsed.
+  @inline(never)
+  private func makeEventLoop(
+    continuing recoveredSession: RecoveredSession, in journalFile: JournalFile,
+    _ folder: StateFolder, _ limit: Int, _ preferences: ResolvedPreferences
+  ) throws -> EventLoop {
     guard let session = recoveredSession.loadedRun.session else {
       throw noSessionError(journalFile.path)
     }
